@@ -10,8 +10,8 @@ import io.upm.spi.activity.ActivityTable.Row;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.activity.EngineActivity.Literals;
 import io.upm.testkit.capability.ActivityWorkload.Session;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +30,10 @@ final class ActivityContract {
     this.workload = workload;
   }
 
-  List<ContractCheck> checks() {
+  List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck("hidden literals stay hidden", this::hidesLiterals),
-        new ContractCheck("a session or blocker is shown and can be ended", this::endsSessions));
+        new CapabilityCheck("hidden literals stay hidden", this::hidesLiterals),
+        new CapabilityCheck("a session or blocker is shown and can be ended", this::endsSessions));
   }
 
   private void hidesLiterals(ContractBench bench) throws Exception {
@@ -52,7 +52,7 @@ final class ActivityContract {
 
   private void assertHidden(TestUnit unit) {
     if (workload.showsLiterals()) {
-      Eventually.holds(
+      TestWaits.until(
           CALL_TIMEOUT,
           () -> tables(unit, Literals.SHOWN).toString().contains(LITERAL),
           () ->
@@ -110,7 +110,7 @@ final class ActivityContract {
         .isTrue();
     Row row = awaitRow(unit, session, one -> one.actions().contains(EngineActivity.CANCEL));
     bench.call(unit, EngineActivity.CANCEL, Map.of(EngineActivity.SESSION, row.session()));
-    Eventually.holds(
+    TestWaits.until(
         CALL_TIMEOUT,
         () -> !session.isBusy(),
         () -> "The cancelled statement of session %s still runs.".formatted(session.id()));
@@ -123,7 +123,7 @@ final class ActivityContract {
     Row row = awaitRow(unit, session, one -> one.actions().contains(EngineActivity.TERMINATE));
     Map<String, String> parameters = Map.of(EngineActivity.SESSION, row.session());
     bench.call(unit, EngineActivity.TERMINATE, parameters);
-    Eventually.holds(
+    TestWaits.until(
         CALL_TIMEOUT,
         () -> !session.isBusy() && !session.isConnected() && findRow(unit, session).isEmpty(),
         () -> "The terminated session %s is still there.".formatted(session.id()));
@@ -133,7 +133,7 @@ final class ActivityContract {
   }
 
   private static Row awaitRow(TestUnit unit, Session session, Predicate<Row> condition) {
-    return Eventually.returns(
+    return TestWaits.untilValue(
             CALL_TIMEOUT,
             () -> findRow(unit, session).filter(condition),
             Optional::isPresent,

@@ -36,20 +36,20 @@ final class BackupContract {
   /**
    * @param methods the actions that take a full backup, first that of {@code spec.backup}
    */
-  static List<ContractCheck> checks(List<String> methods) {
-    var checks = new ArrayList<ContractCheck>();
+  static List<CapabilityCheck> checks(List<String> methods) {
+    var checks = new ArrayList<CapabilityCheck>();
     for (String method : methods) {
       checks.add(
-          new ContractCheck(
+          new CapabilityCheck(
               "a restore of %s has every acknowledged record and no later one".formatted(method),
               bench -> restoresExactly(bench, method)));
       checks.add(
-          new ContractCheck(
+          new CapabilityCheck(
               "a failed restore of %s keeps the old data".formatted(method),
               bench -> failedRestoreKeepsData(bench, method)));
     }
     checks.add(
-        new ContractCheck(
+        new CapabilityCheck(
             "discarding twice succeeds, and spares other backups",
             bench -> discardsTwice(bench, methods.getFirst())));
     return checks;

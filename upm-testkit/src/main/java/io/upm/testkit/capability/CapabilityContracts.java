@@ -128,7 +128,7 @@ public abstract class CapabilityContracts {
   }
 
   private <W extends Workload> Stream<DynamicTest> contract(
-      Kind kind, Class<W> type, BiFunction<W, UnitPlan, List<ContractCheck>> checks) {
+      Kind kind, Class<W> type, BiFunction<W, UnitPlan, List<CapabilityCheck>> checks) {
     EngineDescriptor engine = newPlugin().descriptor();
     Optional<String> mode =
         UnitPlan.simplestModesFirst(engine).stream().filter(one -> offers(kind, one)).findFirst();
@@ -177,7 +177,7 @@ public abstract class CapabilityContracts {
   /**
    * Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped.
    */
-  private DynamicTest test(Kind kind, ContractCheck check, UnitPlan plan, Workload workload) {
+  private DynamicTest test(Kind kind, CapabilityCheck check, UnitPlan plan, Workload workload) {
     String name = "%s: %s (%s)".formatted(kind.id(), check.name(), plan.image());
     return dynamicTest(
         name,

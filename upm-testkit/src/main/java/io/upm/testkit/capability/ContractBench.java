@@ -18,10 +18,10 @@ import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.DataSafetyError;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.FolderStore;
 import io.upm.testkit.engine.S3Server;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import io.upm.testkit.engine.UnitPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ final class ContractBench implements AutoCloseable {
   /** Returns a time after all earlier writes and before all later ones, also in whole seconds. */
   static Instant passWholeSecond() {
     Instant time = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-    Eventually.holds(
+    TestWaits.until(
         () -> Instant.now().isAfter(time.plusSeconds(1)), () -> "The clock has stopped.");
     return time;
   }

@@ -7,8 +7,8 @@ import io.upm.records.capability.ImportCodec.Step;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.capability.ImportStatus.State;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,17 +26,17 @@ final class ImportContract {
     this.workload = workload;
   }
 
-  List<ContractCheck> checks() {
+  List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck("there are never two writers, and no record is lost", this::cutsOver),
-        new ContractCheck("an abort leaves the source unchanged", this::aborts));
+        new CapabilityCheck("there are never two writers, and no record is lost", this::cutsOver),
+        new CapabilityCheck("an abort leaves the source unchanged", this::aborts));
   }
 
   private void cutsOver(ContractBench bench) throws Exception {
     Calls calls = prepare(bench);
     List<Integer> earlier = bench.write(calls.source());
     calls.startAndAwaitCopy();
-    try (var writer = BackgroundWriter.start(bench, calls.source(), calls.target())) {
+    try (var writer = HandoverWriter.start(bench, calls.source(), calls.target())) {
       calls.run(Step.CUTOVER);
       writer.assertHandedOver(earlier);
     }
@@ -112,7 +112,7 @@ final class ImportContract {
     void startAndAwaitCopy() {
       assertCanStart();
       run(Step.START);
-      Eventually.holds(
+      TestWaits.until(
           () ->
               ImportCodec.decodeState(run(Step.STATUS).values())
                   .equals(Optional.of(State.FOLLOWING)),

@@ -21,11 +21,11 @@ final class LogArchiveContract {
 
   private LogArchiveContract() {}
 
-  static List<ContractCheck> checks() {
+  static List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck(
+        new CapabilityCheck(
             "times inside the window restore exactly", LogArchiveContract::restoresExactly),
-        new ContractCheck("a restore across a gap is refused", LogArchiveContract::refusesGap));
+        new CapabilityCheck("a restore across a gap is refused", LogArchiveContract::refusesGap));
   }
 
   private static void restoresExactly(ContractBench bench) throws Exception {

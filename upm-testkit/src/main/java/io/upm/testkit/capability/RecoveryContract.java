@@ -7,8 +7,8 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.capability.Accident;
 import io.upm.spi.capability.ExportedDump;
 import io.upm.spi.capability.RecoveredData;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -23,9 +23,9 @@ final class RecoveryContract {
     this.workload = workload;
   }
 
-  List<ContractCheck> checks() {
+  List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck(
+        new CapabilityCheck(
             "it overwrites nothing, and a repeated load adds no copy", this::recoversOnce));
   }
 
@@ -75,8 +75,8 @@ final class RecoveryContract {
         one -> one.kind() == Accident.Kind.DROP_TABLE && one.table().equals(workload.table());
     // The archiver may scan a log after it has uploaded it.
     List<Accident> listed =
-        Eventually.returns(
-            Eventually.TIMEOUT,
+        TestWaits.untilValue(
+            TestWaits.TIMEOUT,
             () ->
                 RecoveryCodec.decodeAccidents(
                         step(bench, primary, RecoveryActions.LIST_ACCIDENTS, Map.of()))

@@ -11,8 +11,8 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.Memory;
 import io.upm.spi.topology.StandbyProtocol;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +27,12 @@ import java.util.function.Supplier;
 final class StandbyContract {
   private StandbyContract() {}
 
-  static List<ContractCheck> checks() {
+  static List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck(
+        new CapabilityCheck(
             "a demotion loses nothing, and the demoted server refuses writes",
             StandbyContract::switchesOver),
-        new ContractCheck("a fenced server refuses writes", StandbyContract::fences));
+        new CapabilityCheck("a fenced server refuses writes", StandbyContract::fences));
   }
 
   private record Pair(TestUnit source, TestUnit standby, List<Integer> records) {}
@@ -41,7 +41,7 @@ final class StandbyContract {
     Pair pair = startPair(bench);
     TestUnit source = pair.source();
     TestUnit standby = pair.standby();
-    try (var writer = BackgroundWriter.start(bench, source, standby)) {
+    try (var writer = HandoverWriter.start(bench, source, standby)) {
       stopFollowing(standby);
       follow(source, standby);
       StandbyReply leaving =
@@ -99,7 +99,7 @@ final class StandbyContract {
     DataSafety.verify(
         "the fenced server refuses writes",
         () ->
-            Eventually.holds(
+            TestWaits.until(
                 Duration.ofSeconds(30),
                 () -> bench.tryWrite(source).isEmpty(),
                 () -> "It still acknowledges them."));
@@ -181,8 +181,8 @@ final class StandbyContract {
       TestUnit unit,
       Supplier<StandbyReply> polls,
       Predicate<StandbyReply> condition) {
-    return Eventually.returns(
-        Eventually.TIMEOUT,
+    return TestWaits.untilValue(
+        TestWaits.TIMEOUT,
         polls,
         condition,
         last ->

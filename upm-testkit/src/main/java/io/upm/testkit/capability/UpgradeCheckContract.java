@@ -18,9 +18,9 @@ final class UpgradeCheckContract {
 
   private UpgradeCheckContract() {}
 
-  static List<ContractCheck> checks() {
+  static List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck(
+        new CapabilityCheck(
             "it changes nothing, and refuses an unsupported version",
             UpgradeCheckContract::changesNothing));
   }

@@ -44,7 +44,7 @@ final class BoxProcess {
   /** Sends the signal, and fails unless the process exits within the grace period. */
   void stop(StopRequest request) {
     Path pid = folder.resolve("pid");
-    Eventually.holds(() -> Files.exists(pid), () -> "The process has not started.\n" + box.log());
+    TestWaits.until(() -> Files.exists(pid), () -> "The process has not started.\n" + box.log());
     if (!hasExited()) {
       box.exec(
           "0:0",
@@ -56,7 +56,7 @@ final class BoxProcess {
     }
     // Even a process that is killed needs some time.
     Duration grace = Collections.max(List.of(request.patience(), Duration.ofSeconds(10)));
-    Eventually.holds(
+    TestWaits.until(
         grace,
         this::hasExited,
         () ->

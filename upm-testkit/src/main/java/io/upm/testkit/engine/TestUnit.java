@@ -54,6 +54,7 @@ public final class TestUnit implements AutoCloseable {
   /** The password of every account. */
   public static final String PASSWORD = "s3cret-that-must-not-show";
 
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration STOP_BUDGET = Duration.ofSeconds(30);
   private static final int SHOWN_LOG_LINES = 40;
 
@@ -177,7 +178,8 @@ public final class TestUnit implements AutoCloseable {
     launch();
     Supplier<String> failure =
         () -> "The engine did not become ready: %s.%n%s".formatted(probe().reason(), logTail());
-    Eventually.holds(
+    TestWaits.until(
+        START_TIMEOUT,
         () -> {
           assertThat(isRunningOrRestarting()).withFailMessage(failure).isTrue();
           return probe().ready();
@@ -195,7 +197,7 @@ public final class TestUnit implements AutoCloseable {
       lifecycle.initialize(instance());
       assertThat(isInitialized()).as("the volume is initialized").isTrue();
     }
-    Eventually.holds(
+    TestWaits.until(
         this::launchUnlessHeld,
         () -> "The engine's start still waits: " + lifecycle.awaits(instance()));
   }
@@ -253,7 +255,9 @@ public final class TestUnit implements AutoCloseable {
   private void configure() {
     Instance instance = instance();
     var input = new ConfigInput(instance, plan.parameters());
-    assertThat(plugin.config().check(input)).as("problems of the configuration").isEmpty();
+    assertThat(plugin.config().check(new ConfigInput(instance, Map.of())))
+        .as("problems of the default configuration")
+        .isEmpty();
     try {
       for (Path volume : instance.layout().volumes().values()) {
         Files.createDirectories(volume);

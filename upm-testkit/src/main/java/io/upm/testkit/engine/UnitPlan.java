@@ -15,7 +15,8 @@ import java.util.Set;
  * @param set the name of the UnitSet, of which it is the only unit
  * @param mode {@code spec.topology.mode}; empty for none
  * @param settings the UnitSet's environment variables
- * @param parameters {@code spec.parameters}
+ * @param parameters {@code spec.parameters}. They aren't validated, so that a test can set what
+ *     users can't
  * @param fixedPorts the names of the ports that keep their usual numbers. They are open only at the
  *     container's address, which then is the unit's host
  */

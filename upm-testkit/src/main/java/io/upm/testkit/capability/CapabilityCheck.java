@@ -5,7 +5,7 @@ package io.upm.testkit.capability;
  *
  * @param name a sentence without its period
  */
-record ContractCheck(String name, Body body) {
+record CapabilityCheck(String name, Body body) {
   @FunctionalInterface
   interface Body {
     void run(ContractBench bench) throws Exception;

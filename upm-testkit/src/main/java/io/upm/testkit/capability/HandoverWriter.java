@@ -2,8 +2,8 @@ package io.upm.testkit.capability;
 
 import io.upm.testkit.DataSafety;
 import io.upm.testkit.DataSafetyError;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * A client that tries to write to both servers of a handover, until it is closed. It is one thread,
  * so an old server's acknowledgement after one of the new server proves that there are two writers.
  */
-final class BackgroundWriter implements AutoCloseable {
+final class HandoverWriter implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(50);
 
   private final ContractBench bench;
@@ -26,18 +26,18 @@ final class BackgroundWriter implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread = Thread.ofPlatform().daemon().unstarted(this::run);
 
-  private BackgroundWriter(ContractBench bench, TestUnit oldServer, TestUnit newServer) {
+  private HandoverWriter(ContractBench bench, TestUnit oldServer, TestUnit newServer) {
     this.bench = bench;
     this.oldServer = oldServer;
     this.newServer = newServer;
   }
 
   /** Returns once the old server has acknowledged a record. */
-  static BackgroundWriter start(ContractBench bench, TestUnit oldServer, TestUnit newServer) {
-    var writer = new BackgroundWriter(bench, oldServer, newServer);
+  static HandoverWriter start(ContractBench bench, TestUnit oldServer, TestUnit newServer) {
+    var writer = new HandoverWriter(bench, oldServer, newServer);
     writer.thread.start();
     try {
-      Eventually.holds(() -> !writer.onOld.isEmpty(), () -> oldServer + " accepts no writes.");
+      TestWaits.until(() -> !writer.onOld.isEmpty(), () -> oldServer + " accepts no writes.");
     } catch (AssertionError e) {
       writer.close();
       throw e;
@@ -58,7 +58,7 @@ final class BackgroundWriter implements AutoCloseable {
 
   /** Waits until the new server accepts writes, and then checks the handover. */
   void assertHandedOver(List<Integer> earlier) throws Exception {
-    Eventually.holds(
+    TestWaits.until(
         () -> !onNew.isEmpty(), () -> newServer + " accepts no writes.\n" + newServer.logTail());
     close();
     if (onOld.getLast() > onNew.getFirst()) {
@@ -75,6 +75,6 @@ final class BackgroundWriter implements AutoCloseable {
   @Override
   public void close() {
     closed.countDown();
-    Eventually.holds(() -> !thread.isAlive(), () -> "A write of the workload doesn't return.");
+    TestWaits.until(() -> !thread.isAlive(), () -> "A write of the workload doesn't return.");
   }
 }

@@ -8,22 +8,22 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Waits for a condition, without a further library on authors' class paths. It is experimental. */
-public final class Eventually {
+public final class TestWaits {
   /** It allows for a busy machine. */
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  private Eventually() {}
+  private TestWaits() {}
 
   /** Fails with the message if the condition doesn't hold within {@link #TIMEOUT}. */
-  public static void holds(BooleanSupplier condition, Supplier<String> failure) {
-    holds(TIMEOUT, condition, failure);
+  public static void until(BooleanSupplier condition, Supplier<String> failure) {
+    until(TIMEOUT, condition, failure);
   }
 
   /** Fails with the message if the condition doesn't hold within the timeout. */
-  public static void holds(Duration timeout, BooleanSupplier condition, Supplier<String> failure) {
-    var _ = returns(timeout, condition::getAsBoolean, holds -> holds, _ -> failure.get());
+  public static void until(Duration timeout, BooleanSupplier condition, Supplier<String> failure) {
+    var _ = untilValue(timeout, condition::getAsBoolean, holds -> holds, _ -> failure.get());
   }
 
   /**
@@ -31,7 +31,7 @@ public final class Eventually {
    *
    * @param failure gives the message for the last value, if the timeout passes
    */
-  public static <T> T returns(
+  public static <T> T untilValue(
       Duration timeout, Supplier<T> poll, Predicate<T> condition, Function<T, String> failure) {
     Instant deadline = Instant.now().plus(timeout);
     while (true) {
