@@ -15,6 +15,7 @@ import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.IdleAgent;
 import io.upm.testkit.engine.BenchContext;
+import io.upm.testkit.engine.EngineBox;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -56,7 +57,7 @@ final class ImportingSet implements AutoCloseable {
               new RedisPlugin(relay));
       units.add(unit);
       relays.put(unit, relay);
-      forwarders.add(forwardRelayPort(unit, port));
+      forwarders.add(forwardRelayPort(unit.box(), port));
       unit.configure(Map.of());
       prepare.accept(unit);
       unit.lifecycle().initialize(unit.instance());
@@ -68,12 +69,12 @@ final class ImportingSet implements AutoCloseable {
   }
 
   /** The relay runs in this JVM, but the server expects it on its own loopback address. */
-  private static Process forwardRelayPort(RedisUnit unit, int port) throws IOException {
+  static Process forwardRelayPort(EngineBox box, int port) throws IOException {
     long container =
         ProcessHandle.allProcesses()
             .filter(process -> process.info().commandLine().orElse("").endsWith("sleep infinity"))
             .map(ProcessHandle::pid)
-            .filter(pid -> mounts(pid).contains(unit.box().root().toString()))
+            .filter(pid -> mounts(pid).contains(box.root().toString()))
             .findFirst()
             .orElseThrow();
     return new ProcessBuilder(
@@ -84,9 +85,14 @@ final class ImportingSet implements AutoCloseable {
             "socat",
             "TCP-LISTEN:%d,bind=127.0.0.1,fork,reuseaddr,nodelay"
                 .formatted(RedisEngine.IMPORT_RELAY_PORT),
-            "TCP:%s:%d,nodelay".formatted(unit.box().gateway(), port))
+            "TCP:%s:%d,nodelay".formatted(box.gateway(), port))
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .start();
+  }
+
+  static void stopForwarder(Process forwarder) {
+    forwarder.descendants().forEach(ProcessHandle::destroy);
+    forwarder.destroy();
   }
 
   private static String mounts(long pid) {
@@ -187,10 +193,7 @@ final class ImportingSet implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Process forwarder : forwarders) {
-      forwarder.descendants().forEach(ProcessHandle::destroy);
-      forwarder.destroy();
-    }
+    forwarders.forEach(ImportingSet::stopForwarder);
     units.forEach(RedisUnit::close);
   }
 }

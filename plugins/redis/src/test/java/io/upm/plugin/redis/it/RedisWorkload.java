@@ -8,12 +8,14 @@ import io.upm.spi.Password;
 import io.upm.spi.engine.Account;
 import io.upm.spi.instance.Instance;
 import io.upm.testkit.capability.ActivityWorkload;
+import io.upm.testkit.capability.ImportWorkload;
 import io.upm.testkit.engine.TestUnit;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Each record is a key, which the applications' user writes. */
-final class RedisWorkload implements ActivityWorkload {
+final class RedisWorkload implements ActivityWorkload, ImportWorkload {
   private static final String PREFIX = "record:";
 
   @Override
@@ -42,6 +44,24 @@ final class RedisWorkload implements ActivityWorkload {
       admin.call("CONFIG", "SET", "slowlog-log-slower-than", "-1");
     }
     return new Client(session.call("CLIENT", "ID"), session);
+  }
+
+  @Override
+  public Map<String, ?> prepareImport(TestUnit source, TestUnit target) {
+    return Map.of("user", source.instance().user(RedisEngine.ADMIN));
+  }
+
+  @Override
+  public List<Object> describeSource(TestUnit source) throws RedisFailure {
+    try (RedisSession session = open(source, RedisEngine.ADMIN)) {
+      return List.of(
+          session.pairs("CONFIG", "GET", "*"),
+          session.list("ACL", "LIST"),
+          session.info().get("role"),
+          session.list("KEYS", "*").stream()
+              .filter(key -> !key.toString().startsWith(PREFIX))
+              .toList());
+    }
   }
 
   private static RedisSession open(TestUnit unit, Account account) throws RedisFailure {
