@@ -62,16 +62,26 @@ public final class TestCertificate {
 
   /** Creates a certificate that a new CA has issued. All these CAs have the same subject. */
   public static TestCertificate makeWithCa(Path folder) throws Exception {
+    return makeWithCa(folder, List.of(ALIAS)).getFirst();
+  }
+
+  /** Creates a certificate for each common name, in this order. One new CA has issued them all. */
+  public static List<TestCertificate> makeWithCa(Path folder, List<String> commonNames)
+      throws Exception {
     Path file = unusedFile(folder);
     addKeyPair(file, "ca", List.of());
-    addKeyPair(file, ALIAS, List.of("-signer", "ca"));
-    return read(file, "ca");
+    var certificates = new ArrayList<TestCertificate>();
+    for (String name : commonNames) {
+      addKeyPair(file, name, List.of("-signer", "ca"));
+      certificates.add(read(file, name, "ca"));
+    }
+    return certificates;
   }
 
   private static TestCertificate generate(Path folder, List<String> options) throws Exception {
     Path file = unusedFile(folder);
     addKeyPair(file, ALIAS, options);
-    return read(file, ALIAS);
+    return read(file, ALIAS, ALIAS);
   }
 
   private static Path unusedFile(Path folder) throws IOException {
@@ -107,15 +117,15 @@ public final class TestCertificate {
     }
   }
 
-  private static TestCertificate read(Path file, String caAlias) throws Exception {
+  private static TestCertificate read(Path file, String alias, String caAlias) throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       store.load(in, PASSWORD);
     }
     return new TestCertificate(
-        store.getCertificate(ALIAS),
+        store.getCertificate(alias),
         store.getCertificate(caAlias),
-        store.getKey(ALIAS, PASSWORD).getEncoded());
+        store.getKey(alias, PASSWORD).getEncoded());
   }
 
   /** Returns when it expires. */

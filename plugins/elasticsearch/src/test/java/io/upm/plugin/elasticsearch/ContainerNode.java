@@ -68,13 +68,20 @@ public final class ContainerNode implements AutoCloseable {
   }
 
   private static Path writeClusterSecret(Path root) throws Exception {
+    TestCertificate certificate = TestCertificate.make(root);
+    return writeClusterSecret(root, certificate, certificate);
+  }
+
+  static Path writeClusterSecret(Path root, TestCertificate member, TestCertificate ofOperator)
+      throws Exception {
     Path secret = root.resolve("secret");
-    TestCertificate.make(root).write(secret);
+    ofOperator.write(secret);
     var operator = new StringBuilder("operator-token");
     for (String file : List.of("ca.crt", "tls.crt", "tls.key")) {
       operator.append(',');
       operator.append(Files.readString(secret.resolve(file)).replaceAll("-.*-|\n", ""));
     }
+    member.write(secret);
     Files.writeString(secret.resolve(SetGroup.OPERATOR), operator);
     Files.writeString(secret.resolve(SetGroup.CLIENT_TOKEN), "client-token");
     return secret;
@@ -85,7 +92,11 @@ public final class ContainerNode implements AutoCloseable {
     for (ConfigFile file : plugin.config().render(new ConfigInput(instance, parameters))) {
       Files.writeString(config.resolve(file.path()), file.content());
     }
-    // An agent reads the image's JVM options itself, but this JVM is outside of the container.
+    copyImageOptions(box, instance);
+  }
+
+  /** An agent reads the image's JVM options itself, but this JVM is outside of the container. */
+  static void copyImageOptions(EngineBox box, Instance instance) throws IOException {
     var files = new NodeFiles(instance);
     String options = files.distribution().home() + "/config/jvm.options";
     Files.writeString(
