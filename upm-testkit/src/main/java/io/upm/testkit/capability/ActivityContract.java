@@ -1,8 +1,8 @@
 package io.upm.testkit.capability;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.upm.spi.PluginException;
 import io.upm.spi.activity.ActivityTable;
@@ -10,13 +10,12 @@ import io.upm.spi.activity.ActivityTable.Row;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.activity.EngineActivity.Literals;
 import io.upm.testkit.capability.ActivityWorkload.Session;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
+import io.upm.testkit.engine.TestWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** The contract of the activity: it shows sessions, hides literals, and ends only what is named. */
@@ -31,30 +30,41 @@ final class ActivityContract {
     this.workload = workload;
   }
 
-  List<ContractCheck> checks() {
+  List<CapabilityCheck> checks() {
     return List.of(
-        new ContractCheck("hidden literals stay hidden", this::hidesLiterals),
-        new ContractCheck("a session or blocker is shown and can be ended", this::endsSessions));
+        new CapabilityCheck("hidden literals stay hidden", this::hidesLiterals),
+        new CapabilityCheck("a session or blocker is shown and can be ended", this::endsSessions));
   }
 
   private void hidesLiterals(ContractBench bench) throws Exception {
     TestUnit unit = bench.runningUnit("source");
     try (Session session = workload.openSession(unit, LITERAL)) {
       awaitRow(unit, session, _ -> true);
-      if (workload.showsLiterals()) {
-        Eventually.holds(
-            () -> tables(unit, Literals.SHOWN).toString().contains(LITERAL),
-            () ->
-                "The literal %s isn't shown even on request, so hiding it proves nothing: %s"
-                    .formatted(LITERAL, tables(unit, Literals.SHOWN)));
+      // Some engines show a statement only while it runs.
+      Optional<Session> blocked = workload.openBlockedSession(unit, LITERAL);
+      try {
+        assertHidden(unit);
+      } finally {
+        blocked.ifPresent(Session::close);
       }
-      assertThat(tables(unit, Literals.HIDDEN).toString())
-          .as("the tables with hidden literals")
-          .doesNotContain(LITERAL, TestUnit.PASSWORD);
-      assertThat(activity(unit).parameters(unit.instance(), CALL_TIMEOUT).toString())
-          .as("the running parameters")
-          .doesNotContain(TestUnit.PASSWORD);
     }
+  }
+
+  private void assertHidden(TestUnit unit) {
+    if (workload.showsLiterals()) {
+      TestWaits.until(
+          CALL_TIMEOUT,
+          () -> tables(unit, Literals.SHOWN).toString().contains(LITERAL),
+          () ->
+              "The literal %s isn't shown even on request, so hiding it proves nothing: %s"
+                  .formatted(LITERAL, tables(unit, Literals.SHOWN)));
+    }
+    assertThat(tables(unit, Literals.HIDDEN).toString())
+        .as("the tables with hidden literals")
+        .doesNotContain(LITERAL, TestUnit.PASSWORD);
+    assertThat(activity(unit).parameters(unit.instance(), CALL_TIMEOUT).toString())
+        .as("the running parameters")
+        .doesNotContain(TestUnit.PASSWORD);
   }
 
   private void endsSessions(ContractBench bench) throws Exception {
@@ -73,6 +83,10 @@ final class ActivityContract {
         if (blocked.isPresent()) {
           awaitRow(unit, blocked.get(), row -> row.blockedBy().contains(session.id()));
         }
+        assumeTrue(
+            session.canBeInterrupted(),
+            "The session is shown. But the workload has none that can be interrupted, so %s was not tried."
+                .formatted(offered));
         if (offered.contains(EngineActivity.CANCEL)) {
           cancel(bench, unit, blocked.orElse(session));
         }
@@ -96,7 +110,7 @@ final class ActivityContract {
         .isTrue();
     Row row = awaitRow(unit, session, one -> one.actions().contains(EngineActivity.CANCEL));
     bench.call(unit, EngineActivity.CANCEL, Map.of(EngineActivity.SESSION, row.session()));
-    Eventually.holds(
+    TestWaits.until(
         CALL_TIMEOUT,
         () -> !session.isBusy(),
         () -> "The cancelled statement of session %s still runs.".formatted(session.id()));
@@ -109,7 +123,7 @@ final class ActivityContract {
     Row row = awaitRow(unit, session, one -> one.actions().contains(EngineActivity.TERMINATE));
     Map<String, String> parameters = Map.of(EngineActivity.SESSION, row.session());
     bench.call(unit, EngineActivity.TERMINATE, parameters);
-    Eventually.holds(
+    TestWaits.until(
         CALL_TIMEOUT,
         () -> !session.isBusy() && !session.isConnected() && findRow(unit, session).isEmpty(),
         () -> "The terminated session %s is still there.".formatted(session.id()));
@@ -119,17 +133,14 @@ final class ActivityContract {
   }
 
   private static Row awaitRow(TestUnit unit, Session session, Predicate<Row> condition) {
-    var found = new AtomicReference<Row>();
-    Eventually.holds(
-        CALL_TIMEOUT,
-        () -> {
-          findRow(unit, session).filter(condition).ifPresent(found::set);
-          return found.get() != null;
-        },
-        () ->
-            "Session %s isn't shown, or lacks its blocker or its action: %s"
-                .formatted(session.id(), tables(unit, Literals.HIDDEN)));
-    return requireNonNull(found.get());
+    return TestWaits.untilValue(
+            CALL_TIMEOUT,
+            () -> findRow(unit, session).filter(condition),
+            Optional::isPresent,
+            _ ->
+                "Session %s isn't shown, or lacks its blocker or its action: %s"
+                    .formatted(session.id(), tables(unit, Literals.HIDDEN)))
+        .orElseThrow();
   }
 
   private static Optional<Row> findRow(TestUnit unit, Session session) {

@@ -12,14 +12,12 @@ import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.store.ObjectStore;
 import io.upm.testkit.DataSafety;
-import io.upm.testkit.engine.Eventually;
 import io.upm.testkit.engine.TestUnit;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,20 +36,20 @@ final class BackupContract {
   /**
    * @param methods the actions that take a full backup, first that of {@code spec.backup}
    */
-  static List<ContractCheck> checks(List<String> methods) {
-    var checks = new ArrayList<ContractCheck>();
+  static List<CapabilityCheck> checks(List<String> methods) {
+    var checks = new ArrayList<CapabilityCheck>();
     for (String method : methods) {
       checks.add(
-          new ContractCheck(
+          new CapabilityCheck(
               "a restore of %s has every acknowledged record and no later one".formatted(method),
               bench -> restoresExactly(bench, method)));
       checks.add(
-          new ContractCheck(
+          new CapabilityCheck(
               "a failed restore of %s keeps the old data".formatted(method),
               bench -> failedRestoreKeepsData(bench, method)));
     }
     checks.add(
-        new ContractCheck(
+        new CapabilityCheck(
             "discarding twice succeeds, and spares other backups",
             bench -> discardsTwice(bench, methods.getFirst())));
     return checks;
@@ -180,8 +178,7 @@ final class BackupContract {
     List<Integer> inFirst = bench.write(unit);
     String first = ContractBench.locationOf(bench.backUp(unit, method));
     // A backup's location may have its time in whole seconds.
-    long second = Instant.now().getEpochSecond();
-    Eventually.holds(() -> Instant.now().getEpochSecond() > second, () -> "The clock has stopped.");
+    ContractBench.passWholeSecond();
     List<Integer> inLater = ContractBench.both(inFirst, bench.write(unit));
     Map<String, String> later = bench.backUp(unit, method);
     // The host never discards the base of an incremental backup first.

@@ -11,6 +11,7 @@ import io.upm.testkit.IdleAgent;
 import io.upm.testkit.PluginUnderTest;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.S3Server;
+import io.upm.testkit.engine.TestUnit;
 import io.upm.testkit.engine.UnitPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +59,9 @@ public abstract class CapabilityContracts {
     return plan;
   }
 
+  /** Override this to give each new unit what its Pod would have, such as a certificate. */
+  protected void equip(TestUnit unit) throws Exception {}
+
   /** Returns the actions that take a full backup, other than that of {@code spec.backup}. */
   protected List<String> otherBackupMethods() {
     return List.of();
@@ -85,6 +89,35 @@ public abstract class CapabilityContracts {
         (workload, _) -> new ActivityContract(workload).checks());
   }
 
+  @TestFactory
+  public final Stream<DynamicTest> upgradeCheck() {
+    return contract(Kind.UPGRADE_CHECK, Workload.class, (_, _) -> UpgradeCheckContract.checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> logArchive() {
+    return contract(Kind.LOG_ARCHIVE, Workload.class, (_, _) -> LogArchiveContract.checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> recovery() {
+    return contract(
+        Kind.RECOVERY,
+        RecoveryWorkload.class,
+        (workload, _) -> new RecoveryContract(workload).checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> imports() {
+    return contract(
+        Kind.IMPORT, ImportWorkload.class, (workload, _) -> new ImportContract(workload).checks());
+  }
+
+  @TestFactory
+  public final Stream<DynamicTest> standby() {
+    return contract(Kind.STANDBY, Workload.class, (_, _) -> StandbyContract.checks());
+  }
+
   final EnginePlugin newPlugin() {
     return subject.plugin();
   }
@@ -95,7 +128,7 @@ public abstract class CapabilityContracts {
   }
 
   private <W extends Workload> Stream<DynamicTest> contract(
-      Kind kind, Class<W> type, BiFunction<W, UnitPlan, List<ContractCheck>> checks) {
+      Kind kind, Class<W> type, BiFunction<W, UnitPlan, List<CapabilityCheck>> checks) {
     EngineDescriptor engine = newPlugin().descriptor();
     Optional<String> mode =
         UnitPlan.simplestModesFirst(engine).stream().filter(one -> offers(kind, one)).findFirst();
@@ -144,7 +177,7 @@ public abstract class CapabilityContracts {
   /**
    * Prints each outcome, because Maven shows neither a dynamic test's name nor why it is skipped.
    */
-  private DynamicTest test(Kind kind, ContractCheck check, UnitPlan plan, Workload workload) {
+  private DynamicTest test(Kind kind, CapabilityCheck check, UnitPlan plan, Workload workload) {
     String name = "%s: %s (%s)".formatted(kind.id(), check.name(), plan.image());
     return dynamicTest(
         name,
