@@ -1,9 +1,6 @@
 package io.upm.plugin.kit;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.upm.spi.instance.Instance;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,18 +9,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PublicKey;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAPublicKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * Converts a certificate to the PEM key store that Java servers read: one file with the chain and a
@@ -36,8 +29,6 @@ public final class PemStore {
 
   private static final int SEQUENCE = 0x30;
   private static final int OCTETS = 0x04;
-  private static final Pattern CERTIFICATE =
-      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*(-----END CERTIFICATE-----)?");
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
@@ -52,7 +43,7 @@ public final class PemStore {
   public static Optional<String> write(Instance instance, CertificateFiles files) {
     try {
       String chain = Files.readString(files.chain());
-      PublicKey publicKey = firstCertificate(chain).getPublicKey();
+      PublicKey publicKey = X509Certificates.parsePem(chain).getFirst().getPublicKey();
       byte[] key = pkcs8(Files.readString(files.key()), publicKey);
       checkPair(key, publicKey);
       Path run = instance.layout().run();
@@ -80,26 +71,14 @@ public final class PemStore {
 
   /** Returns the certificate that was written last, or empty if there is none. */
   public static Optional<X509Certificate> certificate(Instance instance) {
-    try {
-      String chain =
-          Files.readString(instance.layout().run().resolve(KEYS)).split("END PRIVATE KEY-+", 2)[1];
-      return Optional.of(firstCertificate(chain));
-    } catch (IOException | GeneralSecurityException e) {
-      return Optional.empty();
-    }
+    return X509Certificates.readPemOrNone(instance.layout().run().resolve(KEYS)).stream()
+        .findFirst();
   }
 
   /** Whether a server can load this chain and key. Keys of rare algorithms are assumed to match. */
   public static boolean isUsablePair(String chain, String key) {
     try {
-      var certificates = new ArrayList<X509Certificate>();
-      for (MatchResult block : CERTIFICATE.matcher(chain).results().toList()) {
-        certificates.add(firstCertificate(block.group()));
-      }
-      if (certificates.isEmpty()) {
-        return false;
-      }
-      PublicKey publicKey = certificates.getFirst().getPublicKey();
+      PublicKey publicKey = X509Certificates.parsePem(chain).getFirst().getPublicKey();
       if (SIGNATURES.containsKey(publicKey.getAlgorithm())) {
         checkPair(pkcs8(key, publicKey), publicKey);
       }
@@ -108,12 +87,6 @@ public final class PemStore {
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return false;
     }
-  }
-
-  private static X509Certificate firstCertificate(String chain) throws GeneralSecurityException {
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(chain.getBytes(UTF_8)));
   }
 
   private static void checkPair(byte[] key, PublicKey publicKey) throws GeneralSecurityException {

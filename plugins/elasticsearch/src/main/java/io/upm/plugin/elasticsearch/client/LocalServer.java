@@ -21,7 +21,7 @@ public record LocalServer(NodeFiles files) {
 
   public List<String> fingerprints() {
     return "false".equals(FlatFile.read(files.serverSettings()).get(ServerSettings.HTTP_TLS))
-        ? List.of(ServerTrust.PLAIN_HTTP)
+        ? List.of(NodeCertificates.PLAIN_HTTP)
         : new NodeCertificates(files).fingerprints();
   }
 

@@ -6,9 +6,15 @@ import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
+import io.upm.plugin.kit.X509Certificates;
+import io.upm.plugin.kit.client.ServerTrust;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +23,9 @@ import java.util.stream.Stream;
  * itself. It also records their fingerprints, by which UPM's connections identify the server.
  */
 public record NodeCertificates(NodeFiles files) {
+  /** A node that has TLS turned off for HTTP reports this value instead of fingerprints. */
+  public static final String PLAIN_HTTP = "none";
+
   private static final String FINGERPRINTS = "http-fingerprints";
 
   /**
@@ -51,15 +60,35 @@ public record NodeCertificates(NodeFiles files) {
     return FlatFile.readText(files.run(FINGERPRINTS)).lines().toList();
   }
 
+  /**
+   * Trusts the certificates that a node's agent has installed. Host names are not verified, because
+   * a user's certificate need not contain the Pod's name.
+   *
+   * @return empty for plain HTTP
+   */
+  public static Optional<ServerTrust> trust(List<String> fingerprints) {
+    return fingerprints.contains(PLAIN_HTTP)
+        ? Optional.empty()
+        : Optional.of(
+            ServerTrust.ofKeys(fingerprints, "its certificate doesn't belong to this cluster"));
+  }
+
+  static X509Certificate parse(byte[] encoded) {
+    try {
+      return X509Certificates.parse(encoded);
+    } catch (CertificateException e) {
+      throw PluginException.retryable("A certificate can't be read: " + e.getMessage(), e);
+    }
+  }
+
   public Instant expiry(String layer) {
-    return ServerTrust.parseCertificate(
-            FlatFile.readText(files.config("tls/" + layer + ".crt")).getBytes(UTF_8))
+    return parse(FlatFile.readText(files.config("tls/" + layer + ".crt")).getBytes(UTF_8))
         .getNotAfter()
         .toInstant();
   }
 
   private void recordFingerprint(String chain) {
-    String latest = ServerTrust.fingerprint(ServerTrust.parseCertificate(chain.getBytes(UTF_8)));
+    String latest = X509Certificates.fingerprint(parse(chain.getBytes(UTF_8)));
     FlatFile.writeText(
         files.run(FINGERPRINTS),
         Stream.concat(Stream.of(latest), fingerprints().stream())

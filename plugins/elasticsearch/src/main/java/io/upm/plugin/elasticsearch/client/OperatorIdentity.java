@@ -12,7 +12,9 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The credentials with which UPM logs in: a user of the file realm for Elasticsearch, and an admin
@@ -30,15 +32,28 @@ public record OperatorIdentity(Password secret) {
 
   public RestApi connect(String host, int port, List<String> fingerprints) {
     String address = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-    return new RestApi(address, trust(fingerprints).socketFactory(clientKeys()))
-        .withBasicAuth(USER, token());
+    X509Certificate ca = NodeCertificates.parse(decoded(1));
+    Optional<SSLSocketFactory> sockets =
+        NodeCertificates.trust(fingerprints)
+            .map(installed ->
+                installed
+                    .orMatching(one -> isNodeCertificate(one, ca))
+                    .socketFactory(clientKeys()));
+    return new RestApi(address, sockets).withBasicAuth(USER, token());
   }
 
-  public ServerTrust trust(List<String> fingerprints) {
-    return new ServerTrust(Optional.of(ServerTrust.parseCertificate(decoded(1))), fingerprints);
+  /** The cluster's CA also issues client certificates, which must not pass for a node's. */
+  private static boolean isNodeCertificate(X509Certificate certificate, X509Certificate ca) {
+    try {
+      certificate.verify(ca.getPublicKey());
+      certificate.checkValidity();
+      return certificate.getSubjectX500Principal().getName().equals("CN=" + SetGroup.MEMBER_NAME);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
-  private javax.net.ssl.KeyManager[] clientKeys() {
+  private KeyManager[] clientKeys() {
     try {
       // The type is JKS, because PKCS12 would spend most of a request's time on encrypting the key
       // in memory.
@@ -48,7 +63,7 @@ public record OperatorIdentity(Password secret) {
           USER,
           KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(decoded(3))),
           new char[0],
-          new X509Certificate[] {ServerTrust.parseCertificate(decoded(2))});
+          new X509Certificate[] {NodeCertificates.parse(decoded(2))});
       KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
       keys.init(store, new char[0]);
       return keys.getKeyManagers();

@@ -7,7 +7,6 @@ import io.upm.plugin.elasticsearch.account.FileRealm;
 import io.upm.plugin.elasticsearch.client.NodeCertificates;
 import io.upm.plugin.elasticsearch.client.RestApi;
 import io.upm.plugin.elasticsearch.client.RestResponse;
-import io.upm.plugin.elasticsearch.client.ServerTrust;
 import io.upm.plugin.elasticsearch.config.FlatFile;
 import io.upm.plugin.elasticsearch.config.JsonValue;
 import io.upm.plugin.elasticsearch.config.NodeFiles;
@@ -15,6 +14,7 @@ import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.PodAddresses;
+import io.upm.plugin.kit.client.ServerTrust;
 import io.upm.plugin.kit.upgrade.ImageVersion;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.EngineVersion;
@@ -33,7 +33,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -118,7 +117,7 @@ public record KibanaLifecycle(Accounts accounts, ProcessRunner processes)
     Map<String, String> settings = FlatFile.read(files.config(KibanaConfig.FILE));
     List<String> trusted =
         "false".equals(settings.get(KibanaConfig.TLS))
-            ? List.of(ServerTrust.PLAIN_HTTP)
+            ? List.of(NodeCertificates.PLAIN_HTTP)
             : new NodeCertificates(files).fingerprints();
     String base =
         "true".equals(settings.get("server.rewriteBasePath"))
@@ -128,7 +127,7 @@ public record KibanaLifecycle(Accounts accounts, ProcessRunner processes)
       RestResponse response =
           new RestApi(
                   "127.0.0.1:" + ElasticsearchEngine.port(instance, KibanaConfig.HTTP),
-                  new ServerTrust(Optional.empty(), trusted).socketFactory())
+                  NodeCertificates.trust(trusted).map(ServerTrust::socketFactory))
               .withTimeout(Duration.ofSeconds(2))
               .send("GET", base + "/api/status");
       if (response.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {

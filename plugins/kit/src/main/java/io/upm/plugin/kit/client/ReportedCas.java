@@ -1,11 +1,10 @@
 package io.upm.plugin.kit.client;
 
+import io.upm.plugin.kit.X509Certificates;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
-import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -57,8 +56,7 @@ public record ReportedCas(List<X509Certificate> certificates) implements X509Tru
     var cas = new ArrayList<X509Certificate>();
     try {
       for (String one : text.split(",", -1)) {
-        var der = new ByteArrayInputStream(Base64.getDecoder().decode(one));
-        cas.add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(der));
+        cas.add(X509Certificates.parse(Base64.getDecoder().decode(one)));
       }
     } catch (CertificateException e) {
       throw new IllegalArgumentException("A reported CA can't be read.", e);

@@ -1,10 +1,12 @@
 package io.upm.plugin.redis.client;
 
+import io.upm.plugin.kit.client.ServerTrust;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import javax.net.ssl.SSLSocket;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
@@ -21,7 +23,7 @@ public record RedisSockets(RedisLogin login, Duration timeout) {
   public Socket open() throws IOException {
     TlsAccess tls = login.tls();
     if (tls.required() || (tls.port() == login.port() && !answersWithoutTls())) {
-      return TlsSockets.encrypt(connect(tls.port(), timeout), login);
+      return encrypt(connect(tls.port(), timeout));
     }
     try {
       return connect(login.port(), timeout);
@@ -29,7 +31,26 @@ public record RedisSockets(RedisLogin login, Duration timeout) {
       if (tls.port() == 0 || RedisFailure.of(e).kind() != RedisFailure.Kind.ABSENT) {
         throw e;
       }
-      return TlsSockets.encrypt(connectToTlsPort(e), login);
+      return encrypt(connectToTlsPort(e));
+    }
+  }
+
+  /**
+   * Performs the handshake within the socket's timeout. The server is verified afterwards, if the
+   * login has CAs, so that all logins can resume the same TLS sessions. A failure closes the
+   * socket.
+   */
+  private Socket encrypt(Socket plain) throws IOException {
+    try {
+      SSLSocket socket = ServerTrust.ANY.startTls(plain, login.host());
+      socket.startHandshake();
+      if (login.tls().cas().isPresent()) {
+        login.tls().cas().verify(socket);
+      }
+      return socket;
+    } catch (IOException e) {
+      plain.close();
+      throw e;
     }
   }
 

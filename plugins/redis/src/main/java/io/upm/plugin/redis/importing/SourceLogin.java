@@ -1,32 +1,23 @@
 package io.upm.plugin.redis.importing;
 
+import io.upm.plugin.kit.X509Certificates;
+import io.upm.plugin.kit.client.ServerTrust;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.ImportSource.Tls;
 import io.upm.plugin.redis.RedisEngine;
-import io.upm.plugin.redis.client.RedisLogin;
-import io.upm.plugin.redis.client.TlsSockets;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Locale;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Opens connections to the import's source. */
 record SourceLogin(ImportSource source) {
@@ -81,36 +72,16 @@ record SourceLogin(ImportSource source) {
 
   private Socket encrypt(Socket plain) throws SSLException {
     try {
-      return source.tls() == Tls.VERIFY
-          ? verify(plain)
-          : TlsSockets.encrypt(
-              plain, new RedisLogin(source.host(), source.port(), "", Password.of("")));
+      ServerTrust trust =
+          source.tls() == Tls.VERIFY
+              ? ServerTrust.ofCas(X509Certificates.parsePem(source.ca()))
+              : ServerTrust.ANY;
+      SSLSocket socket = trust.startTls(plain, source.host());
+      socket.startHandshake();
+      return socket;
     } catch (IOException | GeneralSecurityException e) {
       throw new SSLException("the TLS handshake failed (%s)".formatted(e.getMessage()), e);
     }
-  }
-
-  private Socket verify(Socket plain) throws IOException, GeneralSecurityException {
-    KeyStore cas = KeyStore.getInstance("PKCS12");
-    cas.load(null, null);
-    for (Certificate ca :
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(
-                new ByteArrayInputStream(source.ca().getBytes(StandardCharsets.UTF_8)))) {
-      cas.setCertificateEntry("ca" + cas.size(), ca);
-    }
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(cas);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(new KeyManager[0], trust.getTrustManagers(), null);
-    var socket =
-        (SSLSocket)
-            context.getSocketFactory().createSocket(plain, source.host(), source.port(), true);
-    SSLParameters settings = socket.getSSLParameters();
-    settings.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(settings);
-    socket.startHandshake();
-    return socket;
   }
 
   private void authenticate(RespConnection connection) throws IOException {

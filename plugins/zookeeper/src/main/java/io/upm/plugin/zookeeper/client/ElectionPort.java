@@ -1,11 +1,11 @@
 package io.upm.plugin.zookeeper.client;
 
+import io.upm.plugin.kit.client.ServerTrust;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import javax.net.ssl.SSLSocket;
 
 /**
  * What a member does with a TLS handshake from another member. It answers even without a leader.
@@ -34,7 +34,7 @@ public enum ElectionPort {
           new InetSocketAddress(host, ZookeeperEngine.ELECTION.number()), TIMEOUT_MILLIS);
       connected = true;
       socket.setSoTimeout(TIMEOUT_MILLIS);
-      ((SSLSocket) MemberTrust.ANY_CERTIFICATE.startTls(socket, host)).startHandshake();
+      ServerTrust.ANY.startTls(socket, host).startHandshake();
       return ACCEPTS_TLS;
     } catch (IOException e) {
       if (!connected) {

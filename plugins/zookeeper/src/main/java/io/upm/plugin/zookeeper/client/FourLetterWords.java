@@ -3,6 +3,7 @@ package io.upm.plugin.zookeeper.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.upm.plugin.kit.client.NetworkFailure;
+import io.upm.plugin.kit.client.ServerTrust;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Instance;
@@ -62,7 +63,14 @@ public record FourLetterWords(String host, int port, Optional<TlsPort> tls, Dura
   /** Returns the certificate that a TLS port presents, or empty if it doesn't answer. */
   public Optional<X509Certificate> certificateAt(int tlsPort) {
     var presented = new AtomicReference<X509Certificate>();
-    try (var socket = MemberTrust.reportingTo(presented::set).startTls(connectTo(tlsPort), host)) {
+    ServerTrust recording =
+        ServerTrust.matching(
+            certificate -> {
+              presented.set(certificate);
+              return true;
+            },
+            /* refusal= */ "");
+    try (var socket = recording.startTls(connectTo(tlsPort), host)) {
       socket.startHandshake();
     } catch (IOException e) {
       // A server that demands a client certificate has presented its own before it fails.
@@ -131,7 +139,7 @@ public record FourLetterWords(String host, int port, Optional<TlsPort> tls, Dura
   /** Opens a connection for a login. It never uses TLS with an unverified certificate. */
   Socket connectForLogin() throws IOException {
     return tls.isPresent()
-        ? MemberTrust.pinnedTo(tls.get()).startTls(connectTo(tls.get().number()), host)
+        ? tls.get().trust().startTls(connectTo(tls.get().number()), host)
         : connectTo(port);
   }
 
@@ -150,8 +158,13 @@ public record FourLetterWords(String host, int port, Optional<TlsPort> tls, Dura
     }
   }
 
+  /**
+   * Doesn't verify the server, because commands contain no secret. Their replies decide the
+   * Services' endpoints, so they must also work while an agent is unreachable, and between a
+   * renewal and the agent's report of it.
+   */
   private Socket connectWithTls(int number) throws IOException {
-    return MemberTrust.ANY_CERTIFICATE.startTls(connectTo(number), host);
+    return ServerTrust.ANY.startTls(connectTo(number), host);
   }
 
   private Socket connectTo(int number) throws IOException {

@@ -1,11 +1,9 @@
 package io.upm.plugin.zookeeper.client;
 
+import io.upm.plugin.kit.client.ServerTrust;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Node;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.cert.Certificate;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,13 +27,11 @@ public record TlsPort(int number, String fingerprint, boolean required) {
         .map(parts -> new TlsPort(Integer.parseInt(parts[0]), parts[1], required.isPresent()));
   }
 
-  public static String fingerprintOf(Certificate certificate) {
-    try {
-      byte[] key = certificate.getPublicKey().getEncoded();
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java runtime has SHA-256.", e);
-    }
+  /** Accepts only the key that the server's agent has reported. */
+  ServerTrust trust() {
+    return ServerTrust.ofKeys(
+        List.of(fingerprint),
+        "the server's certificate is not the one that its agent has installed");
   }
 
   /** Adds the fact that {@link #reportedBy} reads. */

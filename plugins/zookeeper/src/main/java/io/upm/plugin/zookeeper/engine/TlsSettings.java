@@ -3,6 +3,7 @@ package io.upm.plugin.zookeeper.engine;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
+import io.upm.plugin.kit.X509Certificates;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.TlsPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;
@@ -83,7 +84,9 @@ final class TlsSettings {
         .filter(_ -> !ZooCfg.started(instance).value(CLIENT_AUTH).equalsIgnoreCase("need"))
         .map(port ->
             new TlsPort(
-                port, TlsPort.fingerprintOf(served), LoopbackFactoryClass.isInstalled(instance)));
+                port,
+                X509Certificates.fingerprint(served),
+                LoopbackFactoryClass.isInstalled(instance)));
   }
 
   /** Returns the TLS port's number, or empty if the server was last started without one. */
