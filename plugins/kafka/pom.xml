@@ -18,6 +18,7 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
@@ -63,18 +64,46 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-assembly-plugin</artifactId>
+        <!-- Bundles kafka-clients without its log and without the parts that the plugin can't use. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
         <executions>
           <execution>
-            <id>protocol</id>
             <phase>prepare-package</phase>
-            <goals><goal>single</goal></goals>
+            <goals><goal>shade</goal></goals>
             <configuration>
-              <descriptors><descriptor>src/main/assembly/protocol.xml</descriptor></descriptors>
-              <finalName>kafka-clients</finalName>
-              <attach>false</attach>
+              <outputFile>${project.build.directory}/kafka-clients-protocol.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes><include>org.apache.kafka:kafka-clients</include></includes>
+                <excludes><exclude>io.upm:*</exclude></excludes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>org.slf4j.LoggerFactory</pattern>
+                  <shadedPattern>io.upm.plugin.kafka.client.SilentLoggers</shadedPattern>
+                </relocation>
+              </relocations>
+              <filters>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-clients</artifact>
+                  <excludes>
+                    <!-- The host takes no plugin that could end it. -->
+                    <exclude>**/utils/internals/Exit*</exclude>
+                    <!-- Client telemetry, and the messages' JSON forms. -->
+                    <exclude>org/apache/kafka/shaded/**</exclude>
+                    <exclude>**/*JsonConverter*</exclude>
+                    <exclude>common/message/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <executions>
           <execution>
             <id>plugin</id>
             <phase>package</phase>

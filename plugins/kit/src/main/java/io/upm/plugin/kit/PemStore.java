@@ -1,5 +1,6 @@
 package io.upm.plugin.kit;
 
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.spi.instance.Instance;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

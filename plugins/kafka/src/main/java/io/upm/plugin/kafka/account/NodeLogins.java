@@ -65,7 +65,7 @@ public record NodeLogins(Accounts current) implements LiveAccounts {
     // A broker that is still starting sets it once it is running.
     if (running) {
       try (KafkaConnection wire = next.connect()) {
-        next.setAdminPassword(wire);
+        next.setAdminPassword(wire.admin());
       }
     }
     return Optional.empty();

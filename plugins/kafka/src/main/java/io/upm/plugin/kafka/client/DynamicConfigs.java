@@ -1,9 +1,13 @@
 package io.upm.plugin.kafka.client;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
@@ -21,8 +25,6 @@ public final class DynamicConfigs {
   /** Used in place of a topic name for the cluster-wide broker defaults. */
   public static final String ALL_BROKERS = "";
 
-  private static final byte SET = 0;
-  private static final byte DELETE = 1;
   private static final byte FROM_TOPIC = 1;
 
   /**
@@ -34,7 +36,10 @@ public final class DynamicConfigs {
 
   private DynamicConfigs() {}
 
-  /** Returns the settings by topic and name, except those without a value. */
+  /**
+   * Returns the settings by topic and name, except those without a value. The connected node is
+   * asked, because another one may not have the latest changes yet.
+   */
   public static Map<String, Map<String, Value>> read(
       KafkaConnection wire, Collection<String> topics, Collection<String> names) {
     var request = new DescribeConfigsRequestData();
@@ -43,7 +48,7 @@ public final class DynamicConfigs {
             .resources()
             .add(
                 new DescribeConfigsResource()
-                    .setResourceType(type(topic))
+                    .setResourceType(type(topic).id())
                     .setResourceName(topic)
                     .setConfigurationKeys(List.copyOf(names))));
     DescribeConfigsResponseData response = wire.send(request, Errors.UNKNOWN_TOPIC_OR_PARTITION);
@@ -62,32 +67,42 @@ public final class DynamicConfigs {
   }
 
   /** Alters the settings atomically. An empty value deletes a setting. */
-  public static void alter(KafkaConnection wire, String topic, Map<String, String> values) {
-    alter(wire, type(topic), topic, values);
+  public static void alter(Admin admin, String topic, Map<String, String> values) {
+    var changes = new ArrayList<AlterConfigOp>();
+    values.forEach((name, value) ->
+        changes.add(
+            new AlterConfigOp(
+                new ConfigEntry(name, value),
+                value.isEmpty() ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET)));
+    KafkaResults.await(
+        admin
+            .incrementalAlterConfigs(Map.of(new ConfigResource(type(topic), topic), changes))
+            .all());
   }
 
-  public static void alterBroker(KafkaConnection wire, int id, Map<String, String> values) {
-    alter(wire, type(ALL_BROKERS), String.valueOf(id), values);
-  }
-
-  private static void alter(
-      KafkaConnection wire, byte type, String name, Map<String, String> values) {
-    var resource = new AlterConfigsResource().setResourceType(type).setResourceName(name);
-    values.forEach((key, value) ->
+  /**
+   * Sets values on the connected broker, which must get the request itself to reload a file. This
+   * runs within a probe, which has no time to load the admin client.
+   */
+  public static void setOnBroker(KafkaConnection wire, int id, Map<String, String> values) {
+    var resource =
+        new AlterConfigsResource()
+            .setResourceType(ConfigResource.Type.BROKER.id())
+            .setResourceName(String.valueOf(id));
+    values.forEach((name, value) ->
         resource
             .configs()
             .add(
                 new AlterableConfig()
-                    .setName(key)
+                    .setName(name)
                     .setValue(value)
-                    .setConfigOperation(value.isEmpty() ? DELETE : SET)));
+                    .setConfigOperation(AlterConfigOp.OpType.SET.id())));
     var request = new IncrementalAlterConfigsRequestData();
     request.resources().add(resource);
     wire.send(request);
   }
 
-  private static byte type(String topic) {
-    return (topic.equals(ALL_BROKERS) ? ConfigResource.Type.BROKER : ConfigResource.Type.TOPIC)
-        .id();
+  private static ConfigResource.Type type(String topic) {
+    return topic.equals(ALL_BROKERS) ? ConfigResource.Type.BROKER : ConfigResource.Type.TOPIC;
   }
 }

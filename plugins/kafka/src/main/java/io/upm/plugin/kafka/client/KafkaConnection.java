@@ -11,12 +11,11 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
-import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
@@ -29,12 +28,12 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one node, with one deadline for all its requests. Kafka's admin client is not
- * used, because it picks any node, starts its own threads, and registers a security provider that
- * prevents the plugin from being unloaded. Requests use the versions of 3.9, which newer releases
- * support.
+ * A connection to one node, with one deadline for all its requests. It is for questions that this
+ * node must answer: about its own state, or from metadata that it is known to have applied. Kafka's
+ * admin client picks any node, and does everything else; see {@link #admin}.
  */
 public final class KafkaConnection implements AutoCloseable {
   /** How long a node waits for the controller. */
@@ -43,18 +42,25 @@ public final class KafkaConnection implements AutoCloseable {
   private static final int MAX_RESPONSE_BYTES = 16 << 20;
   private static final Pattern ERROR_MESSAGE = Pattern.compile("errorMessage='(.+?)'[,)]");
 
+  /** The connect timeout is short, because DNS may still return a Pod's old address. */
+  static final int CONNECT_MS = 2500;
+
   private final Socket tcp = new Socket();
   private Socket socket = tcp;
-
-  /** The connect timeout is short, because DNS may still return a Pod's old address. */
-  private static final int CONNECT_MS = 2500;
-
   private final String host;
+  private final int port;
+  private final Transport transport;
+  private final NodeLogin login;
   private final long deadline;
   private int correlationId;
+  private @Nullable KafkaAdmin admin;
 
-  private KafkaConnection(String host, Duration timeout) {
+  private KafkaConnection(
+      String host, int port, Transport transport, NodeLogin login, Duration timeout) {
     this.host = host;
+    this.port = port;
+    this.transport = transport;
+    this.login = login;
     this.deadline = System.nanoTime() + timeout.toNanos();
   }
 
@@ -67,14 +73,14 @@ public final class KafkaConnection implements AutoCloseable {
   /** Connects, and logs in with any name and password. */
   public static KafkaConnection open(
       String host, int port, Transport transport, NodeLogin login, Duration timeout) {
-    var wire = new KafkaConnection(host, timeout);
+    var wire = new KafkaConnection(host, port, transport, login, timeout);
     try {
       wire.tcp.setTcpNoDelay(true);
       wire.tcp.connect(
           new InetSocketAddress(host, port), Math.min(wire.remainingMillis(), CONNECT_MS));
       wire.tcp.setSoTimeout(wire.remainingMillis());
       wire.socket = transport.over(wire.tcp, host);
-      wire.logIn(login);
+      wire.logIn();
       return wire;
     } catch (IOException | GeneralSecurityException | PluginException e) {
       wire.close();
@@ -87,7 +93,7 @@ public final class KafkaConnection implements AutoCloseable {
     return failure.getCause() instanceof SaslAuthenticationException;
   }
 
-  private void logIn(NodeLogin login) throws IOException, GeneralSecurityException {
+  private void logIn() throws IOException, GeneralSecurityException {
     send(new SaslHandshakeRequestData().setMechanism(ScramMechanism.SCRAM_SHA_512.mechanismName()));
     var client = new ScramSaslClient(ScramMechanism.SCRAM_SHA_512, login);
     byte[] sent = client.evaluateChallenge(new byte[0]);
@@ -99,6 +105,24 @@ public final class KafkaConnection implements AutoCloseable {
   }
 
   /**
+   * Returns an admin client for this node's cluster, with the login that the node has accepted. It
+   * is created at the first call, and closed with this connection. Each of its calls may take as
+   * long as this connection had left then. Wait for them with {@link KafkaResults}.
+   */
+  public Admin admin() {
+    if (admin == null) {
+      admin = KafkaAdmin.open(host, port, transport, login, millisLeft());
+    }
+    return admin.client();
+  }
+
+  /** The time until the deadline, as the timeout of an admin call that must end by then. */
+  public int millisLeft() {
+    return Math.clamp(
+        Duration.ofNanos(deadline - System.nanoTime()).toMillis(), 1, Integer.MAX_VALUE);
+  }
+
+  /**
    * Sends a request and returns the response.
    *
    * @param tolerated the errors that the caller handles
@@ -106,12 +130,29 @@ public final class KafkaConnection implements AutoCloseable {
    */
   @SuppressWarnings("TypeParameterUnusedInFormals")
   public <A extends ApiMessage> A send(ApiMessage request, Errors... tolerated) {
-    return sendInVersion(ApiKeys.forId(request.apiKey()).latestVersion(false), request, tolerated);
+    return sendInVersion(versionOf(ApiKeys.forId(request.apiKey())), request, tolerated);
   }
 
-  /** Sends a request in an older version. */
+  /** These versions are supported by Kafka 3.9 and by all later releases. */
+  private static short versionOf(ApiKeys request) {
+    return switch (request) {
+      case DESCRIBE_TOPIC_PARTITIONS, LIST_PARTITION_REASSIGNMENTS -> 0;
+      case DESCRIBE_CLUSTER, INCREMENTAL_ALTER_CONFIGS, SASL_HANDSHAKE -> 1;
+      case DESCRIBE_QUORUM, SASL_AUTHENTICATE -> 2;
+      case DESCRIBE_ACLS -> 3;
+      case API_VERSIONS, DESCRIBE_CONFIGS -> 4;
+      case LIST_GROUPS -> 5;
+      case LIST_OFFSETS -> 9;
+      // The last version that names a topic by its name.
+      case FETCH -> 12;
+      default -> throw new IllegalArgumentException("no version is chosen for " + request);
+    };
+  }
+
+  /** Sends a request in a given version. */
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-  <A extends ApiMessage> A sendInVersion(short version, ApiMessage request, Errors... tolerated) {
+  public <A extends ApiMessage> A sendInVersion(
+      short version, ApiMessage request, Errors... tolerated) {
     var header =
         new RequestHeader(ApiKeys.forId(request.apiKey()), version, "upm", ++correlationId);
     AbstractResponse response =
@@ -154,18 +195,8 @@ public final class KafkaConnection implements AutoCloseable {
    */
   private static PluginException toException(Errors error, AbstractResponse response) {
     Matcher matcher = ERROR_MESSAGE.matcher(response.data().toString());
-    String message =
-        "Kafka returned an error: " + (matcher.find() ? matcher.group(1) : error.message());
-    boolean retryable =
-        error.exception() instanceof RetriableException
-            || EnumSet.of(
-                    Errors.SASL_AUTHENTICATION_FAILED,
-                    Errors.INVALID_REPLICATION_FACTOR,
-                    Errors.REASSIGNMENT_IN_PROGRESS)
-                .contains(error);
-    return retryable
-        ? PluginException.retryable(message, error.exception())
-        : PluginException.user(message);
+    return KafkaResults.toException(
+        error.exception(matcher.find() ? matcher.group(1) : error.message()));
   }
 
   private int remainingMillis() throws IOException {
@@ -186,6 +217,8 @@ public final class KafkaConnection implements AutoCloseable {
 
   @Override
   public void close() {
-    FileWork.run("a connection can't be closed", tcp::close);
+    try (KafkaAdmin _ = admin) {
+      FileWork.run("a connection can't be closed", tcp::close);
+    }
   }
 }

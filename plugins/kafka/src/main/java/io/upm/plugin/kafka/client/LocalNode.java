@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
 
 /** The Kafka server in the agent's Pod. */
 public record LocalNode(Instance instance, Accounts accounts) {
@@ -87,7 +88,7 @@ public record LocalNode(Instance instance, Accounts accounts) {
   }
 
   /** Sets the administrator's SCRAM password for the client listeners. */
-  public void setAdminPassword(KafkaConnection wire) {
-    ScramUsers.set(wire, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
+  public void setAdminPassword(Admin admin) {
+    ScramUsers.set(admin, instance.user(KafkaEngine.ADMIN), password(KafkaEngine.ADMIN));
   }
 }

@@ -19,9 +19,6 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
  * @param endOffset the offset after its last record, committed or not
  */
 public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
-  /** The last version of Fetch that names a topic by its name. */
-  private static final short FETCH_VERSION = 12;
-
   /**
    * The broker whose replica has the highest leader epoch, and then the highest end offset. A
    * replica whose records have all expired has no epoch, so one that ends before another starts is
@@ -93,10 +90,7 @@ public record LogPosition(long startOffset, int lastEpoch, long endOffset) {
       KafkaConnection wire, String topic, FetchRequestData.FetchPartition probe) {
     var query = new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(probe));
     FetchResponseData response =
-        wire.sendInVersion(
-            FETCH_VERSION,
-            new FetchRequestData().setTopics(List.of(query)),
-            Errors.OFFSET_OUT_OF_RANGE);
+        wire.send(new FetchRequestData().setTopics(List.of(query)), Errors.OFFSET_OUT_OF_RANGE);
     long epochEnd =
         response.responses().getFirst().partitions().getFirst().divergingEpoch().endOffset();
     return epochEnd >= 0 && epochEnd < probe.fetchOffset();

@@ -36,7 +36,7 @@ public enum NodeProtocol {
 
   /** How an agent connects to nodes that use this protocol. */
   public Transport transport(Instance instance) {
-    return this == PLAINTEXT ? Transport.PLAINTEXT : TlsTransport.of(instance);
+    return this == PLAINTEXT ? Transport.PLAINTEXT : Transport.tlsOf(instance);
   }
 
   private static Path file(Instance instance) {

@@ -1,18 +1,13 @@
 package io.upm.plugin.kafka.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.upm.spi.Password;
-import io.upm.spi.PluginException;
-import java.security.GeneralSecurityException;
 import java.util.List;
-import java.util.UUID;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialDeletion;
-import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData.ScramCredentialUpsertion;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.security.scram.internals.ScramFormatter;
-import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.errors.ResourceNotFoundException;
 
 /**
  * Sets clients' passwords for both SCRAM mechanisms. Each needs its own request, because a request
@@ -24,36 +19,27 @@ public final class ScramUsers {
 
   private static final int ITERATIONS = 4096;
 
+  private static final List<ScramMechanism> MECHANISMS =
+      List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+
   private ScramUsers() {}
 
-  public static void set(KafkaConnection wire, String user, Password password) {
-    for (ScramMechanism mechanism : ScramMechanism.values()) {
-      byte[] salt = UUID.randomUUID().toString().getBytes(UTF_8);
+  /** The admin client sends only a salted hash of the password. */
+  public static void set(Admin admin, String user, Password password) {
+    for (ScramMechanism mechanism : MECHANISMS) {
       var credential =
-          new ScramCredentialUpsertion()
-              .setName(user)
-              .setMechanism(mechanism.type())
-              .setIterations(ITERATIONS)
-              .setSalt(salt)
-              .setSaltedPassword(salted(mechanism, password, salt));
-      wire.send(new AlterUserScramCredentialsRequestData().setUpsertions(List.of(credential)));
+          new UserScramCredentialUpsertion(
+              user, new ScramCredentialInfo(mechanism, ITERATIONS), password.utf8());
+      KafkaResults.await(admin.alterUserScramCredentials(List.of(credential)).all());
     }
   }
 
-  public static void drop(KafkaConnection wire, String user) {
-    for (ScramMechanism mechanism : ScramMechanism.values()) {
-      var credential = new ScramCredentialDeletion().setName(user).setMechanism(mechanism.type());
-      wire.send(
-          new AlterUserScramCredentialsRequestData().setDeletions(List.of(credential)),
-          Errors.RESOURCE_NOT_FOUND);
-    }
-  }
-
-  static byte[] salted(ScramMechanism mechanism, Password password, byte[] salt) {
-    try {
-      return new ScramFormatter(mechanism).saltedPassword(password.reveal(), salt, ITERATIONS);
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw PluginException.user("a password can't be empty", e);
+  public static void drop(Admin admin, String user) {
+    for (ScramMechanism mechanism : MECHANISMS) {
+      var credential = new UserScramCredentialDeletion(user, mechanism);
+      KafkaResults.awaitTolerating(
+          admin.alterUserScramCredentials(List.of(credential)).all(),
+          ResourceNotFoundException.class);
     }
   }
 }

@@ -1,4 +1,6 @@
-/** A small Kafka client for the node listeners, and the state that it reads. */
+/**
+ * Connections to the node listeners, Kafka's admin client for them, and the state that they read.
+ */
 @NullMarked
 package io.upm.plugin.kafka.client;
 

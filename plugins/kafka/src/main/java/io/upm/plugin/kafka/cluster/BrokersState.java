@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.cluster;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.spi.PluginException;
 import java.util.List;
@@ -11,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableReplicaAssignment;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsResponseData;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 
 /**
  * Brokers and partitions, as reported by one broker whose metadata is up to date.
@@ -54,7 +55,7 @@ public record BrokersState(
     Set<Integer> registered =
         spec.leaving().stream()
             .map(spec::id)
-            .filter(id -> id == spec.id(via) || isRegistered(wire, spec.id(via), id))
+            .filter(id -> id == spec.id(via) || isRegistered(wire.admin(), spec.id(via), id))
             .collect(Collectors.toSet());
     return new BrokersState(
         via.name(),
@@ -68,7 +69,8 @@ public record BrokersState(
   private static Optional<String> upgradeRefusal(KafkaConnection wire, KafkaNodeState cluster) {
     try {
       if (cluster.supported() > cluster.finalized()) {
-        wire.send(KafkaSteps.upgradeRequest(cluster.supported()).setValidateOnly(true));
+        KafkaSteps.raiseMetadataVersion(
+            wire.admin(), cluster.supported(), new UpdateFeaturesOptions().validateOnly(true));
       }
       return Optional.empty();
     } catch (PluginException e) {
@@ -83,20 +85,11 @@ public record BrokersState(
    * Kafka 3.9 doesn't list fenced brokers, so this validates a topic that is assigned to the
    * broker.
    */
-  private static boolean isRegistered(KafkaConnection wire, int liveBroker, int id) {
-    var topic =
-        new CreatableTopic()
-            .setName("__upm_never_made")
-            .setNumPartitions(-1)
-            .setReplicationFactor((short) -1);
-    topic.assignments().add(new CreatableReplicaAssignment().setBrokerIds(List.of(liveBroker, id)));
-    var request =
-        new CreateTopicsRequestData()
-            .setValidateOnly(true)
-            .setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    request.topics().add(topic);
-    CreateTopicsResponseData response = wire.send(request, Errors.INVALID_REPLICA_ASSIGNMENT);
-    return response.topics().find(topic.name()).errorCode() == Errors.NONE.code();
+  private static boolean isRegistered(Admin admin, int liveBroker, int id) {
+    var topic = new NewTopic("__upm_never_made", Map.of(0, List.of(liveBroker, id)));
+    return KafkaResults.awaitTolerating(
+        admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true)).all(),
+        InvalidReplicaAssignmentException.class);
   }
 
   /** The topic's own value of a setting, or an empty string if it inherits the value. */

@@ -5,7 +5,6 @@ import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
 import io.upm.plugin.kafka.client.NodeProtocol;
 import io.upm.plugin.kafka.client.QuorumState;
-import io.upm.plugin.kafka.client.TlsTransport;
 import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kit.client.FirstPassword;
 import io.upm.plugin.kit.topology.AesKeyRef;
@@ -148,7 +147,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
     brokers.on(
         step.node(),
         wire -> {
-          KafkaSteps.perform(step, wire);
+          KafkaSteps.perform(step, wire.admin());
           return true;
         });
   }
@@ -186,7 +185,7 @@ public final class KafkaCluster implements TopologyManager<KafkaClusterSpec, Kaf
             .collect(Collectors.toSet());
     boolean tls =
         node.health().isPresent() ? node.fact(NodeProtocol.KEY_FACT).isPresent() : !keys.isEmpty();
-    return tls ? TlsTransport.trusting(keys) : Transport.PLAINTEXT;
+    return tls ? Transport.tlsTrusting(keys) : Transport.PLAINTEXT;
   }
 
   @Override

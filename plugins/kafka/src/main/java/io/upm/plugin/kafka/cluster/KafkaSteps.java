@@ -2,21 +2,29 @@ package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
-import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kit.topology.NamesFact;
 import io.upm.spi.topology.Step;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.AddRaftVoterOptions;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.FeatureUpdate;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.RaftVoterEndpoint;
+import org.apache.kafka.clients.admin.RemoveRaftVoterOptions;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.AddRaftVoterRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
-import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
-import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
-import org.apache.kafka.common.message.UnregisterBrokerRequestData;
-import org.apache.kafka.common.message.UpdateFeaturesRequestData;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
+import org.apache.kafka.common.errors.DuplicateVoterException;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
+import org.apache.kafka.common.errors.VoterNotFoundException;
 
 /**
  * Executes a step. The active controller validates each one, and accepts one voter change at a
@@ -39,74 +47,69 @@ public final class KafkaSteps {
 
   private KafkaSteps() {}
 
-  static void perform(Step step, KafkaConnection wire) {
+  static void perform(Step step, Admin admin) {
     switch (step.kind()) {
-      case ADD_VOTER -> {
-        var request =
-            new AddRaftVoterRequestData()
-                .setClusterId(step.argument("cluster"))
-                .setTimeoutMs(KafkaConnection.TIMEOUT_MS)
-                .setVoterId(id(step))
-                .setVoterDirectoryId(directory(step));
-        request
-            .listeners()
-            .add(
-                new AddRaftVoterRequestData.Listener()
-                    .setName("CONTROLLER")
-                    .setHost(step.argument("host"))
-                    .setPort(KafkaEngine.CONTROLLER.number()));
-        wire.send(request, Errors.DUPLICATE_VOTER);
-      }
-      case REMOVE_VOTER ->
-          wire.send(
-              new RemoveRaftVoterRequestData()
-                  .setClusterId(step.argument("cluster"))
-                  .setVoterId(id(step))
-                  .setVoterDirectoryId(directory(step)),
-              Errors.VOTER_NOT_FOUND);
+      case ADD_VOTER -> addVoter(step, admin);
+      case REMOVE_VOTER -> removeVoter(step, admin);
       case UNREGISTER ->
-          wire.send(
-              new UnregisterBrokerRequestData().setBrokerId(id(step)),
-              Errors.BROKER_ID_NOT_REGISTERED);
-      case UPGRADE -> wire.send(upgradeRequest(Integer.parseInt(step.argument("level"))));
+          KafkaResults.awaitTolerating(
+              admin.unregisterBroker(id(step)).all(), BrokerIdNotRegisteredException.class);
+      case UPGRADE ->
+          raiseMetadataVersion(
+              admin, Integer.parseInt(step.argument("level")), new UpdateFeaturesOptions());
       case CONFIGURE ->
           byTopic(step.arguments())
-              .forEach((topic, values) -> DynamicConfigs.alter(wire, topic, values));
-      case REASSIGN -> reassign(step.arguments(), wire);
+              .forEach((topic, values) -> DynamicConfigs.alter(admin, topic, values));
+      case REASSIGN -> reassign(admin, targetReplicas(step));
       default -> throw new IllegalArgumentException("unknown step " + step.kind());
     }
   }
 
-  static UpdateFeaturesRequestData upgradeRequest(int level) {
-    var request = new UpdateFeaturesRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    request
-        .featureUpdates()
-        .add(
-            new UpdateFeaturesRequestData.FeatureUpdateKey()
-                .setFeature(KafkaNodeState.METADATA_VERSION)
-                .setMaxVersionLevel((short) level));
-    return request;
+  private static void addVoter(Step step, Admin admin) {
+    var listener =
+        new RaftVoterEndpoint("CONTROLLER", step.argument("host"), KafkaEngine.CONTROLLER.number());
+    var options = new AddRaftVoterOptions().setClusterId(Optional.of(step.argument("cluster")));
+    KafkaResults.awaitTolerating(
+        admin.addRaftVoter(id(step), directory(step), Set.of(listener), options).all(),
+        DuplicateVoterException.class);
   }
 
-  static void reassign(Map<String, String> targets, KafkaConnection wire) {
-    var request =
-        new AlterPartitionReassignmentsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    byTopic(targets)
-        .forEach((name, partitions) -> {
-          var topic = new ReassignableTopic().setName(name);
-          partitions.forEach((index, to) ->
-              topic
-                  .partitions()
-                  .add(
-                      new ReassignablePartition()
-                          .setPartitionIndex(Integer.parseInt(index))
-                          .setReplicas(
-                              to.isEmpty()
-                                  ? null
-                                  : NamesFact.split(to).stream().map(Integer::valueOf).toList())));
-          request.topics().add(topic);
-        });
-    wire.send(request, Errors.NO_REASSIGNMENT_IN_PROGRESS);
+  private static void removeVoter(Step step, Admin admin) {
+    var options = new RemoveRaftVoterOptions().setClusterId(Optional.of(step.argument("cluster")));
+    KafkaResults.awaitTolerating(
+        admin.removeRaftVoter(id(step), directory(step), options).all(),
+        VoterNotFoundException.class);
+  }
+
+  static void raiseMetadataVersion(Admin admin, int level, UpdateFeaturesOptions options) {
+    var update = new FeatureUpdate((short) level, FeatureUpdate.UpgradeType.UPGRADE);
+    KafkaResults.await(
+        admin.updateFeatures(Map.of(KafkaNodeState.METADATA_VERSION, update), options).all());
+  }
+
+  /** An empty list of replicas cancels the partition's reassignment. */
+  static void reassign(Admin admin, Map<TopicPartition, List<Integer>> targets) {
+    var reassignments = new HashMap<TopicPartition, Optional<NewPartitionReassignment>>();
+    targets.forEach((partition, replicas) ->
+        reassignments.put(
+            partition,
+            replicas.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new NewPartitionReassignment(replicas))));
+    for (var result : admin.alterPartitionReassignments(reassignments).values().values()) {
+      KafkaResults.awaitTolerating(result, NoReassignmentInProgressException.class);
+    }
+  }
+
+  private static Map<TopicPartition, List<Integer>> targetReplicas(Step step) {
+    var targets = new HashMap<TopicPartition, List<Integer>>();
+    byTopic(step.arguments())
+        .forEach((topic, partitions) ->
+            partitions.forEach((index, ids) ->
+                targets.put(
+                    new TopicPartition(topic, Integer.parseInt(index)),
+                    NamesFact.split(ids).stream().map(Integer::valueOf).toList())));
+    return targets;
   }
 
   private static Map<String, Map<String, String>> byTopic(Map<String, String> arguments) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.cluster;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LogPosition;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kit.topology.NamesFact;
@@ -9,12 +10,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.ElectionType;
-import org.apache.kafka.common.message.ElectLeadersRequestData;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ElectionNotNeededException;
 
 /**
  * Executes the step {@link KafkaSteps#ELECT}: makes the most complete of the given replicas the
@@ -46,9 +50,10 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
     brokers.on(
         step.node(),
         connection -> {
-          reorder(connection, leaderless, partition -> bestFirst(partition, positions));
-          connection.send(uncleanElection(leaderless), Errors.ELECTION_NOT_NEEDED);
-          reorder(connection, leaderless, PartitionState::replicas);
+          Admin admin = connection.admin();
+          reorder(admin, leaderless, partition -> bestFirst(partition, positions));
+          electUncleanly(admin, leaderless);
+          reorder(admin, leaderless, PartitionState::replicas);
           return true;
         });
   }
@@ -98,38 +103,23 @@ record UncleanLeaderElection(Step step, Brokers brokers) {
   }
 
   private static void reorder(
-      KafkaConnection connection,
-      List<PartitionState> partitions,
-      Function<PartitionState, List<Integer>> order) {
+      Admin admin, List<PartitionState> partitions, Function<PartitionState, List<Integer>> order) {
     KafkaSteps.reassign(
-        partitions.stream()
-            .collect(
-                Collectors.toMap(
-                    UncleanLeaderElection::key,
-                    partition ->
-                        order.apply(partition).stream()
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(",")))),
-        connection);
+        admin, partitions.stream().collect(Collectors.toMap(UncleanLeaderElection::idOf, order)));
   }
 
-  private static ElectLeadersRequestData uncleanElection(List<PartitionState> partitions) {
-    var request =
-        new ElectLeadersRequestData()
-            .setElectionType(ElectionType.UNCLEAN.value)
-            .setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    partitions.stream()
-        .collect(
-            Collectors.groupingBy(
-                PartitionState::topic,
-                Collectors.mapping(PartitionState::index, Collectors.toList())))
-        .forEach((topic, indexes) ->
-            request
-                .topicPartitions()
-                .add(
-                    new ElectLeadersRequestData.TopicPartitions()
-                        .setTopic(topic)
-                        .setPartitions(indexes)));
-    return request;
+  private static void electUncleanly(Admin admin, List<PartitionState> partitions) {
+    Set<TopicPartition> ids =
+        partitions.stream().map(UncleanLeaderElection::idOf).collect(Collectors.toSet());
+    for (Optional<Throwable> error :
+        KafkaResults.await(admin.electLeaders(ElectionType.UNCLEAN, ids).partitions()).values()) {
+      if (error.isPresent() && !(error.get() instanceof ElectionNotNeededException)) {
+        throw KafkaResults.toException(error.get());
+      }
+    }
+  }
+
+  private static TopicPartition idOf(PartitionState partition) {
+    return new TopicPartition(partition.topic(), partition.index());
   }
 }

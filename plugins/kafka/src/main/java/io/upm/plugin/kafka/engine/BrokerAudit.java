@@ -6,7 +6,6 @@ import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.client.PartitionState;
-import io.upm.plugin.kafka.client.TlsTransport;
 import io.upm.plugin.kafka.client.Transport;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Port;
@@ -52,10 +51,10 @@ record BrokerAudit(LocalNode node) {
   private Optional<String> refusedAdministrator() {
     Instance instance = node.instance();
     String user = instance.user(KafkaEngine.ADMIN);
-    boolean tls = TlsTransport.ownFingerprint(instance).isPresent();
+    boolean tls = Transport.ownFingerprint(instance).isPresent();
     Port listener = tls ? KafkaEngine.TLS : KafkaEngine.CLIENT;
     int port = instance.ports().getOrDefault(listener.name(), listener.number());
-    Transport transport = tls ? TlsTransport.of(instance) : Transport.PLAINTEXT;
+    Transport transport = tls ? Transport.tlsOf(instance) : Transport.PLAINTEXT;
     var login = new NodeLogin(user, node.password(KafkaEngine.ADMIN));
     try (KafkaConnection _ =
         KafkaConnection.open(instance.identity().host(), port, transport, login, LOGIN_TIMEOUT)) {

@@ -91,7 +91,7 @@ record BrokerDefaults(Accounts accounts) implements LiveParameters {
 
   private static void applyDefaults(
       Instance instance, KafkaConnection wire, Map<String, String> values) {
-    DynamicConfigs.alter(wire, DynamicConfigs.ALL_BROKERS, values);
+    DynamicConfigs.alter(wire.admin(), DynamicConfigs.ALL_BROKERS, values);
     Map<String, String> all = PropertiesFile.read(appliedFile(instance));
     all.putAll(values);
     PropertiesFile.write(appliedFile(instance), all);

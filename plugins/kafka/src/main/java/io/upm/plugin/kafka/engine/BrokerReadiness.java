@@ -69,7 +69,7 @@ final class BrokerReadiness implements AutoCloseable {
         return BEHIND;
       }
       BrokerDefaults.applyMissedChanges(instance, wire);
-      node.setAdminPassword(wire);
+      node.setAdminPassword(wire.admin());
       // Wait, so that clients can log in as soon as the broker is ready.
       PartitionState.awaitMetadata(wire);
       Files.writeString(done, "");

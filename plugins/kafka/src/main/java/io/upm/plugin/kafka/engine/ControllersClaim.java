@@ -3,6 +3,7 @@ package io.upm.plugin.kafka.engine;
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
@@ -17,11 +18,9 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
-import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 import org.apache.kafka.common.resource.PatternType;
@@ -75,9 +74,7 @@ record ControllersClaim(LocalNode node) {
                 BROKERS,
                 new AccessControlEntry(
                     ownPrincipal, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW));
-        wire.send(
-            new CreateAclsRequestData()
-                .setCreations(List.of(CreateAclsRequest.aclCreation(claim))));
+        KafkaResults.await(wire.admin().createAcls(List.of(claim)).all());
         throw notYet(set, "it has just reserved them");
       }
       if (!owners.equals(List.of(ownPrincipal))) {

@@ -318,7 +318,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     return writeKeyStore(instance, files)
         .or(() -> {
           try (KafkaConnection wire = connect(instance)) {
-            DynamicConfigs.alterBroker(
+            DynamicConfigs.setOnBroker(
                 wire,
                 KafkaEngine.id(instance),
                 Map.of(

@@ -2,7 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.NodeProtocol;
-import io.upm.plugin.kafka.client.TlsTransport;
+import io.upm.plugin.kafka.client.Transport;
 import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.spi.PluginException;
@@ -64,8 +64,7 @@ record NodeEncryption(Instance instance) {
     NodeProtocol current = NodeProtocol.current(instance);
     Health keyed =
         current == NodeProtocol.TLS
-            ? health.withFact(
-                NodeProtocol.KEY_FACT, TlsTransport.ownFingerprint(instance).orElse(""))
+            ? health.withFact(NodeProtocol.KEY_FACT, Transport.ownFingerprint(instance).orElse(""))
             : health;
     if (!health.alive() || current == desired()) {
       return keyed;

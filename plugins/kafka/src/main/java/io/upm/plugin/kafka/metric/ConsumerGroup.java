@@ -1,27 +1,28 @@
 package io.upm.plugin.kafka.metric;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
-import java.nio.ByteBuffer;
+import io.upm.plugin.kafka.client.KafkaResults;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.message.ConsumerGroupDescribeRequestData;
-import org.apache.kafka.common.message.ConsumerGroupDescribeResponseData;
-import org.apache.kafka.common.message.ConsumerProtocolAssignment;
-import org.apache.kafka.common.message.DescribeGroupsRequestData;
-import org.apache.kafka.common.message.DescribeGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsRequestData;
-import org.apache.kafka.common.message.ListGroupsResponseData;
-import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
-import org.apache.kafka.common.message.OffsetFetchRequestData;
-import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
-import org.apache.kafka.common.message.OffsetFetchResponseData;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.protocol.types.SchemaException;
 
 /**
  * A consumer group, as its coordinator knows it.
@@ -34,27 +35,29 @@ record ConsumerGroup(
     boolean hasMembers,
     Set<TopicPartition> assigned,
     Map<TopicPartition, Long> committed) {
-  private static final String CONSUMER = "consumer";
 
-  /** Reads the groups that a broker coordinates. */
-  static List<ConsumerGroup> readAll(KafkaConnection wire) {
-    List<ListedGroup> groups =
-        wire.<ListGroupsResponseData>send(new ListGroupsRequestData()).groups();
-    if (groups.isEmpty()) {
-      return List.of();
+  /** Returns one result for each listed group, except for those whose offsets can't be read. */
+  static List<ConsumerGroup> read(KafkaConnection wire, Collection<GroupListing> listed) {
+    var allTopics = new ListConsumerGroupOffsetsSpec();
+    ListConsumerGroupOffsetsResult offsets =
+        wire.admin()
+            .listConsumerGroupOffsets(
+                listed.stream().collect(Collectors.toMap(GroupListing::groupId, _ -> allTopics)),
+                new ListConsumerGroupOffsetsOptions().timeoutMs(wire.millisLeft()));
+    Map<String, KafkaFuture<ConsumerGroupDescription>> descriptions = describeLive(wire, listed);
+    var groups = new ArrayList<ConsumerGroup>();
+    for (GroupListing group : listed) {
+      String id = group.groupId();
+      Set<TopicPartition> assigned =
+          Optional.ofNullable(descriptions.get(id))
+              .flatMap(KafkaResults::awaitIfAvailable)
+              .map(ConsumerGroup::assignedPartitions)
+              .orElse(Set.of());
+      awaitOffsets(offsets.partitionsToOffsetAndMetadata(id))
+          .ifPresent(committed ->
+              groups.add(new ConsumerGroup(id, hasMembers(group), assigned, committed)));
     }
-    Map<String, Map<TopicPartition, Long>> committed = readOffsets(wire, groups);
-    var assigned = new HashMap<String, Set<TopicPartition>>();
-    assigned.putAll(readClassicAssignments(wire, liveIds(groups, "classic")));
-    assigned.putAll(readAssignments(wire, liveIds(groups, CONSUMER)));
-    return groups.stream()
-        .map(group ->
-            new ConsumerGroup(
-                group.groupId(),
-                hasMembers(group),
-                assigned.getOrDefault(group.groupId(), Set.of()),
-                committed.getOrDefault(group.groupId(), Map.of())))
-        .toList();
+    return groups;
   }
 
   Stream<String> topics() {
@@ -63,98 +66,57 @@ record ConsumerGroup(
         .distinct();
   }
 
-  private static boolean hasMembers(ListedGroup group) {
-    return !group.groupState().matches("(?i)empty|dead");
+  private static boolean hasMembers(GroupListing group) {
+    GroupState state = group.groupState().orElse(GroupState.UNKNOWN);
+    return state != GroupState.EMPTY && state != GroupState.DEAD;
   }
 
-  private static List<String> liveIds(List<ListedGroup> groups, String type) {
-    return groups.stream()
-        .filter(group -> hasMembers(group) && group.protocolType().equals(CONSUMER))
-        .filter(group -> group.groupType().equalsIgnoreCase(type))
-        .map(ListedGroup::groupId)
-        .toList();
-  }
-
-  private static Map<String, Map<TopicPartition, Long>> readOffsets(
-      KafkaConnection wire, List<ListedGroup> groups) {
-    var request = new OffsetFetchRequestData();
-    for (ListedGroup group : groups) {
-      request
-          .groups()
-          .add(new OffsetFetchRequestGroup().setGroupId(group.groupId()).setTopics(null));
+  /** A share group, and a group that has just been deleted, have no offsets. */
+  private static Optional<Map<TopicPartition, Long>> awaitOffsets(
+      KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> result) {
+    Optional<Throwable> failure = KafkaResults.awaitFailure(result);
+    if (failure.isPresent()) {
+      return failure.filter(GroupIdNotFoundException.class::isInstance).map(_ -> Map.of());
     }
-    OffsetFetchResponseData response = wire.send(request, Errors.GROUP_ID_NOT_FOUND);
-    var all = new HashMap<String, Map<TopicPartition, Long>>();
-    for (var group : response.groups()) {
-      var offsets = new HashMap<TopicPartition, Long>();
-      for (var topic : group.topics()) {
-        for (var one : topic.partitions()) {
-          if (one.committedOffset() >= 0) {
-            offsets.put(
-                new TopicPartition(topic.name(), one.partitionIndex()), one.committedOffset());
+    var committed = new HashMap<TopicPartition, Long>();
+    KafkaResults.await(result)
+        .forEach((partition, offset) -> {
+          if (offset != null) {
+            committed.put(partition, offset.offset());
           }
-        }
-      }
-      all.put(group.groupId(), offsets);
-    }
-    return all;
-  }
-
-  private static Map<String, Set<TopicPartition>> readAssignments(
-      KafkaConnection wire, List<String> ids) {
-    if (ids.isEmpty()) {
-      return Map.of();
-    }
-    ConsumerGroupDescribeResponseData response =
-        wire.send(
-            new ConsumerGroupDescribeRequestData().setGroupIds(ids), Errors.GROUP_ID_NOT_FOUND);
-    var all = new HashMap<String, Set<TopicPartition>>();
-    for (var group : response.groups()) {
-      var partitions = new HashSet<TopicPartition>();
-      for (var member : group.members()) {
-        for (var topic : member.assignment().topicPartitions()) {
-          topic
-              .partitions()
-              .forEach(at -> partitions.add(new TopicPartition(topic.topicName(), at)));
-        }
-      }
-      all.put(group.groupId(), partitions);
-    }
-    return all;
-  }
-
-  private static Map<String, Set<TopicPartition>> readClassicAssignments(
-      KafkaConnection wire, List<String> ids) {
-    if (ids.isEmpty()) {
-      return Map.of();
-    }
-    DescribeGroupsResponseData response =
-        wire.send(new DescribeGroupsRequestData().setGroups(ids), Errors.GROUP_ID_NOT_FOUND);
-    var all = new HashMap<String, Set<TopicPartition>>();
-    for (var group : response.groups()) {
-      var partitions = new HashSet<TopicPartition>();
-      group
-          .members()
-          .forEach(member -> partitions.addAll(parseAssignment(member.memberAssignment())));
-      all.put(group.groupId(), partitions);
-    }
-    return all;
+        });
+    return Optional.of(committed);
   }
 
   /**
-   * A client has written these bytes, so they may be anything. After the version number, every
-   * version starts with the fields of version 0.
+   * A client writes its group's assignment, so that may be anything. The admin client then fails
+   * all groups of the request, so these are described again one by one.
    */
-  static Set<TopicPartition> parseAssignment(byte[] bytes) {
-    try {
-      var reader = new ByteBufferAccessor(ByteBuffer.wrap(bytes).position(Short.BYTES));
-      var partitions = new HashSet<TopicPartition>();
-      for (var topic : new ConsumerProtocolAssignment(reader, (short) 0).assignedPartitions()) {
-        topic.partitions().forEach(at -> partitions.add(new TopicPartition(topic.topic(), at)));
+  private static Map<String, KafkaFuture<ConsumerGroupDescription>> describeLive(
+      KafkaConnection wire, Collection<GroupListing> listed) {
+    List<String> ids =
+        listed.stream()
+            .filter(group -> hasMembers(group) && group.protocol().equals("consumer"))
+            .map(GroupListing::groupId)
+            .toList();
+    var descriptions = new HashMap<>(describe(wire, ids));
+    for (var batched : Map.copyOf(descriptions).entrySet()) {
+      if (KafkaResults.awaitFailure(batched.getValue()).orElse(null) instanceof SchemaException) {
+        descriptions.putAll(describe(wire, List.of(batched.getKey())));
       }
-      return partitions;
-    } catch (RuntimeException malformed) {
-      return Set.of();
     }
+    return descriptions;
+  }
+
+  private static Map<String, KafkaFuture<ConsumerGroupDescription>> describe(
+      KafkaConnection wire, List<String> ids) {
+    var options = new DescribeConsumerGroupsOptions().timeoutMs(wire.millisLeft());
+    return wire.admin().describeConsumerGroups(ids, options).describedGroups();
+  }
+
+  private static Set<TopicPartition> assignedPartitions(ConsumerGroupDescription group) {
+    return group.members().stream()
+        .flatMap(member -> member.assignment().topicPartitions().stream())
+        .collect(Collectors.toSet());
   }
 }

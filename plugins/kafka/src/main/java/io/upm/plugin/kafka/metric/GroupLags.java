@@ -2,87 +2,107 @@ package io.upm.plugin.kafka.metric;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.metric.PartitionLag.OffsetRange;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.ListGroupsResult;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
-import org.apache.kafka.common.message.ListOffsetsRequestData;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
-import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
-import org.apache.kafka.common.message.ListOffsetsResponseData;
-import org.apache.kafka.common.message.MetadataResponseData;
-import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.requests.ListOffsetsRequest;
-import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
 
 /**
  * Reads the lag of consumer groups. A partition or a broker that doesn't answer affects only its
  * own part of the result. Committed offsets are read before the logs' ends, so that a valid offset
  * never seems to be beyond the end.
  *
- * @param timeout for each connection
+ * @param timeout for all requests together
  */
 record GroupLags(LocalNode node, Duration timeout) {
   /** The lags of a cluster's groups. It is incomplete if a coordinator is unavailable. */
   record ClusterLags(List<PartitionLag> lags, boolean isComplete) {}
 
+  /** Leaves a part of the agent's time limit for returning what has been read. */
+  static GroupLags within(Duration limit, LocalNode node) {
+    return new GroupLags(node, limit.minus(limit.dividedBy(6)));
+  }
+
   /** Returns the lags of the groups that this broker coordinates. */
   List<PartitionLag> read() {
-    return lagsOf(groupsAt(ownHost()), Set.of());
+    try (KafkaConnection wire = connect()) {
+      List<GroupListing> listed = listCoordinatedGroups(wire);
+      if (listed.isEmpty()) {
+        return List.of();
+      }
+      List<ConsumerGroup> groups = ConsumerGroup.read(wire, listed);
+      if (groups.size() < listed.size()) {
+        throw PluginException.retryable("the offsets of a consumer group can't be read", null);
+      }
+      return lagsOf(wire, groups);
+    }
   }
 
   ClusterLags readCluster() {
-    MetadataResponseData cluster = metadata(List.of(Topic.GROUP_METADATA_TOPIC_NAME));
-    var groups = new HashMap<String, ConsumerGroup>();
-    var silentBrokers = new HashSet<Integer>();
-    for (var broker : cluster.brokers()) {
-      try {
-        groupsAt(broker.host()).forEach(group -> groups.put(group.id(), group));
-      } catch (PluginException e) {
-        silentBrokers.add(broker.nodeId());
-      }
-    }
-    boolean isComplete =
-        cluster.topics().stream()
-            .flatMap(topic -> topic.partitions().stream())
-            .allMatch(one -> one.leaderId() >= 0 && !silentBrokers.contains(one.leaderId()));
-    return new ClusterLags(lagsOf(List.copyOf(groups.values()), silentBrokers), isComplete);
-  }
-
-  private List<ConsumerGroup> groupsAt(String coordinator) {
-    try (KafkaConnection wire = connect(coordinator)) {
-      return ConsumerGroup.readAll(wire);
+    try (KafkaConnection wire = connect()) {
+      boolean allCoordinated =
+          describePartitions(wire, List.of(Topic.GROUP_METADATA_TOPIC_NAME)).values().stream()
+              .flatMap(List::stream)
+              .allMatch(GroupLags::hasLeader);
+      // A broker that hangs must leave time for the others.
+      ListGroupsResult listing =
+          wire.admin().listGroups(new ListGroupsOptions().timeoutMs(wire.millisLeft() / 2));
+      Collection<GroupListing> listed = KafkaResults.await(listing.valid());
+      List<ConsumerGroup> groups = ConsumerGroup.read(wire, listed);
+      return new ClusterLags(
+          lagsOf(wire, groups),
+          allCoordinated
+              && KafkaResults.await(listing.errors()).isEmpty()
+              && groups.size() == listed.size());
     }
   }
 
-  private List<PartitionLag> lagsOf(List<ConsumerGroup> groups, Set<Integer> silentBrokers) {
-    List<String> topics = groups.stream().flatMap(ConsumerGroup::topics).distinct().toList();
-    if (topics.isEmpty()) {
-      return List.of();
-    }
-    MetadataResponseData cluster = metadata(topics);
-    var logs = new HashMap<TopicPartition, OffsetRange>();
-    for (var broker : cluster.brokers()) {
-      if (!silentBrokers.contains(broker.nodeId())) {
-        logs.putAll(logsAt(broker.host(), ledBy(broker.nodeId(), cluster)));
-      }
-    }
+  /** The admin client can only list the groups of all brokers. */
+  private static List<GroupListing> listCoordinatedGroups(KafkaConnection wire) {
+    ListGroupsResponseData response = wire.send(new ListGroupsRequestData());
+    return response.groups().stream()
+        .map(group ->
+            new GroupListing(
+                group.groupId(),
+                Optional.of(GroupType.parse(group.groupType())),
+                group.protocolType(),
+                Optional.of(GroupState.parse(group.groupState()))))
+        .toList();
+  }
+
+  private static List<PartitionLag> lagsOf(KafkaConnection wire, List<ConsumerGroup> groups) {
+    Map<String, List<TopicPartitionInfo>> topics =
+        describePartitions(
+            wire, groups.stream().flatMap(ConsumerGroup::topics).distinct().toList());
+    Map<TopicPartition, OffsetRange> logs = readLogs(wire, topics);
     var lags = new ArrayList<PartitionLag>();
     for (ConsumerGroup group : groups) {
       for (String topic : group.topics().toList()) {
-        var described = cluster.topics().find(topic);
-        int partitions = described == null ? 0 : described.partitions().size();
-        for (int index = 0; index < partitions; index++) {
-          var partition = new TopicPartition(topic, index);
+        for (TopicPartitionInfo one : topics.getOrDefault(topic, List.of())) {
+          var partition = new TopicPartition(topic, one.partition());
           lags.add(new PartitionLag(group, partition, Optional.ofNullable(logs.get(partition))));
         }
       }
@@ -90,75 +110,60 @@ record GroupLags(LocalNode node, Duration timeout) {
     return lags;
   }
 
-  /** A topic with an error has no partitions, and a partition with an error may have no leader. */
-  private MetadataResponseData metadata(List<String> topics) {
-    try (KafkaConnection wire = connect(ownHost())) {
-      return wire.send(new MetadataRequest.Builder(topics, false).build().data(), Errors.values());
-    }
+  /** Leaves out topics that don't exist. A client can put any name into its assignment. */
+  private static Map<String, List<TopicPartitionInfo>> describePartitions(
+      KafkaConnection wire, List<String> topics) {
+    var partitions = new HashMap<String, List<TopicPartitionInfo>>();
+    wire.admin()
+        .describeTopics(
+            topics.stream().filter(Topic::isValid).toList(),
+            new DescribeTopicsOptions().timeoutMs(wire.millisLeft()))
+        .topicNameValues()
+        .forEach((topic, result) -> {
+          if (KafkaResults.awaitTolerating(result, UnknownTopicOrPartitionException.class)) {
+            partitions.put(topic, KafkaResults.await(result).partitions());
+          }
+        });
+    return partitions;
   }
 
-  private static List<ListOffsetsTopic> ledBy(int broker, MetadataResponseData cluster) {
-    return cluster.topics().stream()
-        .map(topic ->
-            new ListOffsetsTopic()
-                .setName(topic.name())
-                .setPartitions(
-                    topic.partitions().stream()
-                        .filter(one -> one.leaderId() == broker)
-                        .map(one ->
-                            new ListOffsetsPartition().setPartitionIndex(one.partitionIndex()))
-                        .toList()))
-        .filter(topic -> !topic.partitions().isEmpty())
-        .toList();
-  }
-
-  private Map<TopicPartition, OffsetRange> logsAt(String leader, List<ListOffsetsTopic> topics) {
-    if (topics.isEmpty()) {
-      return Map.of();
-    }
-    try (KafkaConnection wire = connect(leader)) {
-      Map<TopicPartition, Long> starts =
-          offsets(wire, topics, ListOffsetsRequest.EARLIEST_TIMESTAMP);
-      Map<TopicPartition, Long> ends = offsets(wire, topics, ListOffsetsRequest.LATEST_TIMESTAMP);
-      var logs = new HashMap<TopicPartition, OffsetRange>();
-      starts.forEach((partition, start) -> {
-        Long end = ends.get(partition);
-        if (end != null) {
-          logs.put(partition, new OffsetRange(start, end));
-        }
-      });
-      return logs;
-    } catch (PluginException e) {
-      // Its partitions are reported as unavailable.
-      return Map.of();
-    }
-  }
-
-  private static Map<TopicPartition, Long> offsets(
-      KafkaConnection wire, List<ListOffsetsTopic> topics, long timestamp) {
-    topics.forEach(topic -> topic.partitions().forEach(one -> one.setTimestamp(timestamp)));
-    ListOffsetsResponseData response =
-        wire.send(
-            new ListOffsetsRequestData()
-                .setReplicaId(ListOffsetsRequest.CONSUMER_REPLICA_ID)
-                .setTopics(topics),
-            Errors.values());
-    var offsets = new HashMap<TopicPartition, Long>();
-    for (var topic : response.topics()) {
-      for (var one : topic.partitions()) {
-        if (one.errorCode() == Errors.NONE.code()) {
-          offsets.put(new TopicPartition(topic.name(), one.partitionIndex()), one.offset());
-        }
+  /** Skips partitions without a leader, for which the admin client would wait until its timeout. */
+  private static Map<TopicPartition, OffsetRange> readLogs(
+      KafkaConnection wire, Map<String, List<TopicPartitionInfo>> topics) {
+    var online = new ArrayList<TopicPartition>();
+    topics.forEach((topic, partitions) ->
+        partitions.stream()
+            .filter(GroupLags::hasLeader)
+            .forEach(one -> online.add(new TopicPartition(topic, one.partition()))));
+    ListOffsetsResult starts = listOffsets(wire, online, OffsetSpec.earliest());
+    ListOffsetsResult ends = listOffsets(wire, online, OffsetSpec.latest());
+    var logs = new HashMap<TopicPartition, OffsetRange>();
+    for (TopicPartition partition : online) {
+      var start = KafkaResults.awaitIfAvailable(starts.partitionResult(partition));
+      var end = KafkaResults.awaitIfAvailable(ends.partitionResult(partition));
+      if (start.isPresent() && end.isPresent()) {
+        // The start may have been read last, after records were deleted.
+        long endOffset = end.get().offset();
+        logs.put(partition, new OffsetRange(Math.min(start.get().offset(), endOffset), endOffset));
       }
     }
-    return offsets;
+    return logs;
   }
 
-  private String ownHost() {
-    return node.instance().identity().host();
+  private static ListOffsetsResult listOffsets(
+      KafkaConnection wire, List<TopicPartition> partitions, OffsetSpec position) {
+    return wire.admin()
+        .listOffsets(
+            partitions.stream().collect(Collectors.toMap(one -> one, _ -> position)),
+            new ListOffsetsOptions().timeoutMs(wire.millisLeft()));
   }
 
-  private KafkaConnection connect(String host) {
-    return node.connect(host, KafkaEngine.REPLICATION.number(), timeout);
+  private static boolean hasLeader(TopicPartitionInfo partition) {
+    return partition.leader() != null && !partition.leader().isEmpty();
+  }
+
+  private KafkaConnection connect() {
+    return node.connect(
+        node.instance().identity().host(), KafkaEngine.REPLICATION.number(), timeout);
   }
 }

@@ -18,8 +18,7 @@ public record KafkaActivity(Accounts accounts) implements EngineActivity {
     if (!node.isRunningBroker()) {
       throw PluginException.user("it is not a running broker, so choose another unit");
     }
-    // A broker that hangs must leave time for the others.
-    GroupLags.ClusterLags cluster = new GroupLags(node, timeout.dividedBy(2)).readCluster();
+    GroupLags.ClusterLags cluster = GroupLags.within(timeout, node).readCluster();
     List<TopicLag> lags = TopicLag.of(cluster.lags());
     var notes = new ArrayList<String>();
     if (lags.stream().anyMatch(lag -> !lag.unknownPartitions().isEmpty())) {

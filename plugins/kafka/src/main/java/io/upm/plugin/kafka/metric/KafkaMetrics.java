@@ -35,7 +35,7 @@ public record KafkaMetrics(Accounts accounts, ConsumerAudit consumers) implement
                     "kafka_certificate_expiry_timestamp_seconds", (double) end.getEpochSecond())));
     if (node.isRunningBroker()) {
       try {
-        TopicLag.of(new GroupLags(node, limit.dividedBy(3)).read()).stream()
+        TopicLag.of(GroupLags.within(limit, node).read()).stream()
             .limit(MAX_LAG_SAMPLES)
             .forEach(lag -> addLagSamples(lag, samples));
       } catch (PluginException e) {

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.provision;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.PartitionState;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,11 +14,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.CreateAclsRequestData;
-import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.message.DescribeAclsResponseData;
-import org.apache.kafka.common.requests.CreateAclsRequest;
-import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 import org.apache.kafka.common.resource.PatternType;
@@ -53,7 +50,10 @@ record Acls(KafkaConnection wire) {
     return acl.entry().principal().substring(USER.length());
   }
 
-  /** Returns all users' rules of one type, including the latest changes. */
+  /**
+   * Returns all users' rules of one type, including the latest changes. The connected broker is
+   * asked, because another one may not have them yet.
+   */
   List<AclBinding> read(AclPermissionType type) {
     PartitionState.awaitMetadata(wire);
     var filter =
@@ -69,9 +69,7 @@ record Acls(KafkaConnection wire) {
 
   void create(Collection<AclBinding> acls) {
     if (!acls.isEmpty()) {
-      wire.send(
-          new CreateAclsRequestData()
-              .setCreations(acls.stream().map(CreateAclsRequest::aclCreation).toList()));
+      KafkaResults.await(wire.admin().createAcls(acls).all());
     }
   }
 
@@ -88,9 +86,7 @@ record Acls(KafkaConnection wire) {
 
   private void deleteMatching(List<AclBindingFilter> filters) {
     if (!filters.isEmpty()) {
-      wire.send(
-          new DeleteAclsRequestData()
-              .setFilters(filters.stream().map(DeleteAclsRequest::deleteAclsFilter).toList()));
+      KafkaResults.await(wire.admin().deleteAcls(filters).all());
     }
   }
 

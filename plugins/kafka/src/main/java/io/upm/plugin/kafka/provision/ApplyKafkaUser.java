@@ -132,7 +132,7 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
       var permissions = new KafkaUserPermissions(wire, parameters.name());
       permissions.grant(parameters.grants());
       permissions.setQuotas(Objects.requireNonNullElse(parameters.options(), ClientQuotas.NONE));
-      ScramUsers.set(wire, parameters.name(), password);
+      ScramUsers.set(wire.admin(), parameters.name(), password);
     }
     return new ActionResult("user %s is up to date".formatted(parameters.name()), Map.of());
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
@@ -28,12 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.CreatePartitionsRequestData;
-import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 
 /**
  * Creates a declared topic, or applies its partition count and settings. Other settings are left
@@ -92,23 +90,25 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
         // Kafka would use the defaults that the active controller was started with.
         Path configuration = context.instance().layout().config();
         var topic =
-            new CreatableTopic()
-                .setName(parameters.name())
-                .setNumPartitions(
-                    partitions == DEFAULT
-                        ? Integer.parseInt(KafkaSettings.read(configuration).get("num_partitions"))
-                        : partitions)
-                .setReplicationFactor(
-                    replicas == DEFAULT ? defaultReplicas(wire, configuration) : (short) replicas);
-        create(wire, topic, settings);
+            new NewTopic(
+                parameters.name(),
+                partitions == DEFAULT
+                    ? Integer.parseInt(KafkaSettings.read(configuration).get("num_partitions"))
+                    : partitions,
+                replicas == DEFAULT ? defaultReplicas(wire, configuration) : (short) replicas);
+        settings.values().removeIf(String::isEmpty);
+        KafkaResults.await(wire.admin().createTopics(List.of(topic.configs(settings))).all());
         var acls = new Acls(wire);
         acls.delete(OwnerAcls.creationDenials(topic.name(), acls.read(AclPermissionType.ALLOW)));
         return result("was created", topic.name(), topic.replicationFactor(), context.instance());
       }
       // Apply the settings first, so that an invalid count doesn't block a longer retention.
-      DynamicConfigs.alter(wire, parameters.name(), settings);
+      DynamicConfigs.alter(wire.admin(), parameters.name(), settings);
       if (partitions > existing.size()) {
-        addPartitions(wire, parameters.name(), partitions);
+        KafkaResults.await(
+            wire.admin()
+                .createPartitions(Map.of(parameters.name(), NewPartitions.increaseTo(partitions)))
+                .all());
       }
       require(
           partitions == DEFAULT || partitions >= existing.size(),
@@ -164,24 +164,6 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
         ("the %s that the topic has, until you remove replicas with kafka-reassign-partitions.sh;"
                 + " the other options are applied")
             .formatted(actual.getMax()));
-  }
-
-  private static void addPartitions(KafkaConnection wire, String topic, int total) {
-    var request = new CreatePartitionsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    request
-        .topics()
-        .add(new CreatePartitionsTopic().setName(topic).setCount(total).setAssignments(null));
-    wire.send(request);
-  }
-
-  private static void create(
-      KafkaConnection wire, CreatableTopic topic, Map<String, String> settings) {
-    settings.values().removeIf(String::isEmpty);
-    settings.forEach((name, value) ->
-        topic.configs().add(new CreatableTopicConfig().setName(name).setValue(value)));
-    var request = new CreateTopicsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-    request.topics().add(topic);
-    wire.send(request);
   }
 
   /** Removes a count from the settings, and returns it. */

@@ -40,7 +40,7 @@ public final class DropKafkaUser implements AgentAction<DropKafkaUser.Parameters
   public ActionResult run(Parameters user, ActionContext context) {
     DeclaredUsers.refuseOwn(user.name(), KafkaEngine.DESCRIPTOR, context.instance());
     try (KafkaConnection wire = LocalNode.of(context).connect()) {
-      ScramUsers.drop(wire, user.name());
+      ScramUsers.drop(wire.admin(), user.name());
       var rights = new KafkaUserPermissions(wire, user.name());
       rights.revokeAll();
       rights.setQuotas(ApplyKafkaUser.ClientQuotas.NONE);

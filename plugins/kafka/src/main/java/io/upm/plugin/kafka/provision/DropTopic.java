@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.provision;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.spi.action.ActionContext;
@@ -13,9 +14,7 @@ import jakarta.validation.constraints.Pattern;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.DeleteTopicsRequestData;
-import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
-import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Deletes a declared topic. Its owner can't create it again until it is declared again. */
 public final class DropTopic implements AgentAction<DropTopic.Parameters> {
@@ -44,10 +43,9 @@ public final class DropTopic implements AgentAction<DropTopic.Parameters> {
     try (KafkaConnection wire = LocalNode.of(context).connect()) {
       var acls = new Acls(wire);
       acls.create(OwnerAcls.creationDenials(topic.name(), acls.read(AclPermissionType.ALLOW)));
-      var request = new DeleteTopicsRequestData().setTimeoutMs(KafkaConnection.TIMEOUT_MS);
-      wire.send(
-          request.setTopics(List.of(new DeleteTopicState().setName(topic.name()))),
-          Errors.UNKNOWN_TOPIC_OR_PARTITION);
+      KafkaResults.awaitTolerating(
+          wire.admin().deleteTopics(List.of(topic.name())).all(),
+          UnknownTopicOrPartitionException.class);
     }
     OutdatedReplicas.recordDeclared(context.instance(), topic.name(), /* setsReplicas= */ false);
     return new ActionResult("topic %s was deleted".formatted(topic.name()), Map.of());

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.provision;
 
 import io.upm.plugin.kafka.client.KafkaConnection;
+import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.spi.PluginException;
 import io.upm.spi.Problem;
 import java.util.ArrayList;
@@ -12,10 +13,8 @@ import java.util.Set;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntityData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData.EntryData;
-import org.apache.kafka.common.message.AlterClientQuotasRequestData.OpData;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
@@ -88,22 +87,23 @@ record KafkaUserPermissions(KafkaConnection wire, String user) {
   }
 
   void setQuotas(ApplyKafkaUser.ClientQuotas quotas) {
-    var entry =
-        new EntryData()
-            .setEntity(List.of(new EntityData().setEntityType("user").setEntityName(user)))
-            .setOps(
-                List.of(
-                    quota("producer_byte_rate", quotas.producerByteRate()),
-                    quota("consumer_byte_rate", quotas.consumerByteRate()),
-                    quota("request_percentage", quotas.requestPercentage()),
-                    quota("controller_mutation_rate", quotas.controllerMutationRate())));
-    wire.send(new AlterClientQuotasRequestData().setEntries(List.of(entry)));
+    var alteration =
+        new ClientQuotaAlteration(
+            new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, user)),
+            List.of(
+                quota("producer_byte_rate", quotas.producerByteRate()),
+                quota("consumer_byte_rate", quotas.consumerByteRate()),
+                quota("request_percentage", quotas.requestPercentage()),
+                quota("controller_mutation_rate", quotas.controllerMutationRate())));
+    KafkaResults.await(wire.admin().alterClientQuotas(List.of(alteration)).all());
   }
 
-  static OpData quota(String key, @Nullable String value) {
-    var change = new OpData().setKey(key).setRemove(value == null);
-    return value == null
-        ? change
-        : change.setValue(ApplyKafkaUser.ClientQuotas.parseRate(value).orElseThrow().doubleValue());
+  /** A quota without a value is removed. */
+  static ClientQuotaAlteration.Op quota(String key, @Nullable String value) {
+    return new ClientQuotaAlteration.Op(
+        key,
+        value == null
+            ? null
+            : ApplyKafkaUser.ClientQuotas.parseRate(value).orElseThrow().doubleValue());
   }
 }

@@ -210,9 +210,13 @@ final class KafkaUnit implements AutoCloseable {
         .untilAsserted(() -> assertThat(tend()).as(this::log).matches(Health::ready));
   }
 
+  KafkaConnection connect() {
+    return new LocalNode(instance(), agent.accounts()).connect();
+  }
+
   /** Waits until the broker has applied all changes so far, such as new users and ACLs. */
   void awaitMetadata() {
-    try (KafkaConnection wire = new LocalNode(instance(), agent.accounts()).connect()) {
+    try (KafkaConnection wire = connect()) {
       PartitionState.awaitMetadata(wire);
     }
   }

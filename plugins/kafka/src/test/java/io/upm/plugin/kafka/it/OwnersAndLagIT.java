@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.upm.plugin.kafka.KafkaPlugin;
+import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.plugin.kafka.provision.DropKafkaUser;
 import io.upm.plugin.kafka.provision.DropTopic;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupListing;
+import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -35,6 +36,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -80,7 +84,7 @@ class OwnersAndLagIT {
 
     try (Admin admin = owner.admin()) {
       admin.deleteConsumerGroups(List.of("postman")).all().get();
-      assertThat(admin.listConsumerGroups().all().get()).isEmpty();
+      assertThat(admin.listGroups().all().get()).isEmpty();
     }
   }
 
@@ -94,8 +98,8 @@ class OwnersAndLagIT {
     commit(shop, "shopWeb", "orders", 0);
 
     try (Admin admin = shop.admin()) {
-      assertThat(admin.listConsumerGroups().all().get())
-          .map(ConsumerGroupListing::groupId)
+      assertThat(admin.listGroups().all().get())
+          .map(GroupListing::groupId)
           .containsExactly("shopWeb");
       assertThatThrownBy(() -> admin.deleteConsumerGroups(List.of("shopping-web")).all().get())
           .hasCauseInstanceOf(GroupAuthorizationException.class);
@@ -173,6 +177,25 @@ class OwnersAndLagIT {
       assertThat(metric(broker.unit.lifecycle, LAG))
           .containsEntry(List.of("partly", "clicks"), 6.0)
           .doesNotContainKey(List.of("silent", "clicks"));
+    }
+  }
+
+  @Test
+  void aMalformedAssignmentHidesNoOtherGroupsPartitions() throws Exception {
+    broker.declareTopic("mails", 1);
+    broker.write("mails", 0, 3);
+    commit(broker.superuser(), "garbled", "mails", 3);
+    joinWithAssignment("garbled", new byte[] {0, 0, 127, -1, -1, -1});
+
+    try (var _ = join("reader", "classic", "mails")) {
+      assertThat(top())
+          .contains(
+              List.of(
+                  "reader",
+                  "mails",
+                  "0",
+                  "lag unknown: no committed offset on 1 partition (3 records)"))
+          .anySatisfy(row -> assertThat(row).startsWith("garbled", "mails", "0"));
     }
   }
 
@@ -288,6 +311,32 @@ class OwnersAndLagIT {
       assertThat(consumer.assignment()).isNotEmpty();
     });
     return consumer;
+  }
+
+  /** Joins as the group's only member, which assigns the partitions. */
+  private void joinWithAssignment(String group, byte[] assignment) {
+    short version = 3;
+    var join =
+        new JoinGroupRequestData()
+            .setGroupId(group)
+            .setProtocolType("consumer")
+            .setSessionTimeoutMs(600_000)
+            .setRebalanceTimeoutMs(10_000);
+    join.protocols().add(new JoinGroupRequestData.JoinGroupRequestProtocol().setName("range"));
+    try (KafkaConnection wire = broker.unit.connect()) {
+      JoinGroupResponseData joined = wire.sendInVersion(version, join);
+      var own =
+          new SyncGroupRequestData.SyncGroupRequestAssignment()
+              .setMemberId(joined.memberId())
+              .setAssignment(assignment);
+      wire.sendInVersion(
+          version,
+          new SyncGroupRequestData()
+              .setGroupId(group)
+              .setGenerationId(joined.generationId())
+              .setMemberId(joined.memberId())
+              .setAssignments(List.of(own)));
+    }
   }
 
   private List<List<String>> top() {

@@ -28,9 +28,14 @@ final class SingleBroker implements AutoCloseable {
   final Admin admin;
 
   SingleBroker(String image) throws Exception {
+    this(image, Map.of());
+  }
+
+  SingleBroker(String image, Map<String, String> parameters) throws Exception {
     unit = new KafkaUnit(image, "kf-0", "", this::peers);
     unit.desiredUnits = 1;
     unit.parameters.put("transaction.state.log.num.partitions", "2");
+    unit.parameters.putAll(parameters);
     unit.volumes.put("disk2", unit.box.root().resolve("LOG_MOUNT"));
     TestCertificate.makeFor(unit.box.root(), List.of("ip:" + unit.box.address()))
         .write(unit.volumes.get("certificate"));

@@ -64,12 +64,6 @@ class StuckConsumersTest {
         .contains("group x?upm?stop?y on topic orders");
   }
 
-  @Test
-  void aMalformedAssignmentHasNoPartitions() {
-    assertThat(ConsumerGroup.parseAssignment(new byte[0])).isEmpty();
-    assertThat(ConsumerGroup.parseAssignment(new byte[] {0, 0, 127, -1, -1, -1})).isEmpty();
-  }
-
   private Optional<String> afterMinutes(int minutes, IntFunction<PartitionLag> lagAt) {
     List<PartitionLag> lags = List.of();
     for (int minute = 0; minute < minutes; minute++) {

@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.client;
 
-import io.upm.plugin.kit.X509Certificates;
 import io.upm.spi.topology.Node;
 import io.upm.spi.topology.NodeTls;
 import java.security.GeneralSecurityException;

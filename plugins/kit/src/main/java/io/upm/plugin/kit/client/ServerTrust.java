@@ -1,6 +1,5 @@
 package io.upm.plugin.kit.client;
 
-import io.upm.plugin.kit.X509Certificates;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

@@ -3,7 +3,6 @@ package io.upm.plugin.kit.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.plugin.kit.X509Certificates;
 import io.upm.testkit.engine.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;

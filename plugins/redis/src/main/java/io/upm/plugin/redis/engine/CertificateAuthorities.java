@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.engine;
 
 import io.upm.plugin.kit.CertificateFiles;
-import io.upm.plugin.kit.X509Certificates;
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.plugin.redis.account.AclFile;
 import io.upm.spi.Password;
 import java.util.Base64;

@@ -1,7 +1,7 @@
 package io.upm.plugin.redis.importing;
 
-import io.upm.plugin.kit.X509Certificates;
 import io.upm.plugin.kit.client.ServerTrust;
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.plugin.kit.importing.ImportParameters;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.kit.importing.ImportSource.Tls;

@@ -21,9 +21,10 @@ import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
 
 /**
- * A session that can reconfigure an ensemble. It implements the four requests that this needs,
- * because ZooKeeper's own client starts threads and can exit the process, which a plugin must not
- * do.
+ * A session that can reconfigure an ensemble. It implements the four requests that this needs.
+ * {@code ZooKeeperAdmin} takes its SASL login only from the JVM's JAAS configuration. The runtime
+ * shares that among all plugins and their versions, so the passwords of all ensembles would be
+ * global state. For TLS it also needs Netty.
  */
 public final class AdminSession implements AutoCloseable {
   private static final int RECONFIG = 16;

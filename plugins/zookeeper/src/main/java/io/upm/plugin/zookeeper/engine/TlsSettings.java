@@ -3,7 +3,7 @@ package io.upm.plugin.zookeeper.engine;
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.LastGoodCertificate;
 import io.upm.plugin.kit.PemStore;
-import io.upm.plugin.kit.X509Certificates;
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.plugin.zookeeper.ZookeeperEngine;
 import io.upm.plugin.zookeeper.client.TlsPort;
 import io.upm.plugin.zookeeper.config.ZookeeperConfig;

@@ -1,4 +1,4 @@
-package io.upm.plugin.kit;
+package io.upm.plugin.kit.client;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
