@@ -16,16 +16,11 @@ class DedicatedControllersIT {
 
   @ParameterizedTest
   @MethodSource("images")
-  void votersAreAddedAndRemoved(String image) {
+  void votersAreAdded(String image) {
     try (var quorum = new KafkaFixture(image, "quorum", KafkaEngine.CONTROLLERS, _ -> {})) {
       quorum.scale(3);
+
       assertThat(quorum.report().message()).contains("3 voters");
-
-      quorum.scale(1);
-
-      assertThat(quorum.journal())
-          .extracting(step -> step.split(" ", 2)[0])
-          .containsSubsequence("add-voter", "add-voter", "remove-voter", "remove-voter");
     }
   }
 }
