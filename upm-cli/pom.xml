@@ -8,8 +8,8 @@
   <description>The "upm" command.</description>
 
   <properties>
-    <!-- The tests run plugins in the runtime's host, which needs these; see upm-runtime. -->
-    <argLine>--add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED ${soft.references} ${short.lived}</argLine>
+    <!-- The tests run plugins in the runtime's host, which needs the first two; see upm-runtime. No test may ask EC2's metadata server. -->
+    <argLine>--add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED -Daws.disableEc2Metadata=true ${soft.references} ${short.lived}</argLine>
   </properties>
 
   <dependencies>
@@ -22,6 +22,14 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-okhttp</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <!-- The credential chains, which only the tool may use. AWS's chain finds the modules for roles and logins by name. -->
+    <dependency><groupId>com.azure</groupId><artifactId>azure-identity</artifactId></dependency>
+    <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sso</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>ssooidc</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>signin</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><scope>runtime</scope></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><type>test-jar</type><scope>test</scope></dependency>
@@ -60,6 +68,9 @@
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Resources only. -->
                 <dependency>io.upm:upm-archetype</dependency>
+                <!-- The credential chains load them. -->
+                <dependency>software.amazon.awssdk:*</dependency>
+                <dependency>com.azure:azure-core-http-jdk-httpclient</dependency>
                 <!-- The runtime's test fixtures need it. -->
                 <dependency>io.upm:upm-testkit</dependency>
               </ignoredUnusedDeclaredDependencies>

@@ -16,7 +16,14 @@
 
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
-    <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId></dependency>
+    <dependency>
+      <groupId>io.upm</groupId><artifactId>upm-view</artifactId>
+      <!-- The runtime reads no bucket. Agents do that for it. -->
+      <exclusions>
+        <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.azure</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-host</artifactId></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId></dependency>

@@ -17,6 +17,8 @@
     <!-- Only for the names of standard actions and report fields. -->
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
+    <dependency><groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

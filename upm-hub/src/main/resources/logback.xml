@@ -18,6 +18,9 @@
   <!-- The hub logs a failure of its store once. These would log it for each connection, and with the values of a row. -->
   <logger name="com.zaxxer.hikari" level="ERROR"/>
   <logger name="org.mariadb.jdbc" level="ERROR"/>
+  <!-- The user gets these errors, and they would log what a project's object store has answered. -->
+  <logger name="com.azure" level="OFF"/>
+  <logger name="software.amazon.awssdk" level="OFF"/>
   <logger name="io.javalin" level="WARN"/>
   <!-- It warns of every kind whose version is an alpha, which all of UPM's are. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>

@@ -500,7 +500,7 @@ class SameWritesIT extends OnRecordedHub {
               String page =
                   "<ListBucketResult>%s<NextContinuationToken>%s</NextContinuationToken></ListBucketResult>"
                       .formatted(
-                          "<Prefix>A</Prefix>".repeat(20_000),
+                          "<CommonPrefixes><Prefix>A</Prefix></CommonPrefixes>".repeat(20_000),
                           pages.incrementAndGet() < 60 ? "more" : "");
               try (exchange) {
                 exchange.sendResponseHeaders(200, 0);

@@ -185,8 +185,10 @@ class ArrowsTest {
             "io.upm.spi.engine..",
             "java..",
             "javax..",
-            "org.w3c.dom..",
-            "org.xml.sax..",
+            "software.amazon.awssdk..",
+            "com.azure.core..",
+            "com.azure.storage..",
+            "reactor.core..",
             "io.fabric8..",
             "com.fasterxml.jackson..",
             "org.jspecify..")

@@ -13,12 +13,8 @@ import io.upm.view.ViewException;
 import io.upm.view.bucket.BackupCatalog;
 import io.upm.view.bucket.BucketReader;
 import io.upm.view.catalog.StoredSet;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,62 +105,26 @@ public final class StoreOptions {
       KubernetesClient client, BackupStore store, @Nullable String endpoint) {
     BackupStoreSpec spec = store.effectiveSpec();
     String url = endpoint == null ? Objects.requireNonNullElse(spec.endpoint(), "") : endpoint;
-    return new BucketReader(spec, url, credentials(client, store));
+    Map<String, String> secret = readSecret(client, store);
+    return secret.getOrDefault("accessKey", "").isBlank()
+        ? new BucketReader(
+            spec, url, secret, new UserCredentials(store, endpoint, secret).findIdentity())
+        : new BucketReader(spec, url, secret);
   }
 
-  /** A store without an access key relies on the Pods' role, so the user's own key is taken. */
-  private static Map<String, String> credentials(KubernetesClient client, BackupStore store) {
+  private static Map<String, String> readSecret(KubernetesClient client, BackupStore store) {
     String namespace = store.getMetadata().getNamespace();
-    var keys = new HashMap<String, String>();
-    store
+    return store
         .getSpec()
         .secretName()
-        .ifPresent(name -> {
+        .map(name -> {
           Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
           if (secret == null) {
             throw ViewException.notFound("Secret", name, namespace);
           }
-          keys.putAll(BucketReader.keysIn(secret));
-        });
-    BackupStoreSpec spec = store.getSpec();
-    if (keys.getOrDefault("accessKey", "").isBlank()
-        && (spec.usesAzure() || spec.metadataServer() != null)) {
-      keys.put("accessToken", readAccessToken(store));
-      return keys;
-    }
-    if (keys.getOrDefault("accessKey", "").isBlank()) {
-      Map.of(
-              "accessKey",
-              "AWS_ACCESS_KEY_ID",
-              "secretKey",
-              "AWS_SECRET_ACCESS_KEY",
-              "sessionToken",
-              "AWS_SESSION_TOKEN")
-          .forEach((key, variable) -> keys.put(key, System.getenv().getOrDefault(variable, "")));
-    }
-    if (keys.getOrDefault("accessKey", "").isBlank()) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          ("BackupStore %s has no Secret with an accessKey, and this tool can't use the Pods' role."
-                  + " Set the variables AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
-              .formatted(store.getMetadata().getName()));
-    }
-    return keys;
-  }
-
-  private static String readAccessToken(BackupStore store) {
-    try {
-      return Files.readString(Path.of(System.getenv().getOrDefault("UPM_STORE_TOKEN_FILE", "")));
-    } catch (IOException e) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "BackupStore %s has no key, and this tool can't use the Pods' identity. Set UPM_STORE_TOKEN_FILE to a file with the output of: %s"
-              .formatted(
-                  store.getMetadata().getName(),
-                  store.getSpec().usesAzure()
-                      ? "az account get-access-token --resource https://storage.azure.com/ --query accessToken -o tsv"
-                      : "gcloud auth print-access-token"));
-    }
+          return BucketReader.keysIn(secret);
+        })
+        .orElse(Map.of());
   }
 
   /** Returns the UnitSet that a selector names, if it exists in this namespace. */

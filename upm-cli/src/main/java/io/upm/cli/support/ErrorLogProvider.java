@@ -53,7 +53,8 @@ public final class ErrorLogProvider extends NOP_FallbackServiceProvider {
 
     @Override
     public boolean isErrorEnabled() {
-      return true;
+      // Azure's SDK logs each exception that it throws, and the tool reports those itself.
+      return !name.startsWith("com.azure.") && !name.startsWith("com.microsoft.aad.");
     }
 
     @Override

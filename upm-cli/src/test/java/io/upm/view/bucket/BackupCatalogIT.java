@@ -25,9 +25,6 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -42,6 +39,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** Reads a bucket of a real S3 server, which checks the signatures. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -235,19 +235,19 @@ class BackupCatalogIT {
   void deletesAFolderWithItsUploadsButNotItsNeighbor() throws Exception {
     put("test/set/a b+c", "");
     put("test-2/set/data", "");
-    HttpResponse<String> started =
-        request(
-            "POST",
-            RequestSigner.escape(PREFIX).replace("%2F", "/") + "test/set/unfinished?uploads=");
-    assertThat(request("GET", "?uploads=").body()).as(started.body()).contains("unfinished");
-
     var store = new BackupStoreSpec("backups", PREFIX, endpoint(), null, null, null, null);
-    try (var bucket = new BucketReader(store, endpoint(), S3Server.KEYS)) {
+    try (S3Client s3 = otherClient();
+        var bucket = new BucketReader(store, endpoint(), S3Server.KEYS)) {
+      s3.createMultipartUpload(
+          upload -> upload.bucket("backups").key(PREFIX + "test/set/unfinished"));
+      assertThat(s3.listMultipartUploads(list -> list.bucket("backups")).uploads()).hasSize(1);
+
       bucket.deleteFolder(PREFIX + "test/");
+
       assertThat(bucket.read(PREFIX + "test/set/a b+c")).isEmpty();
       assertThat(bucket.read(PREFIX + "test-2/set/data")).isPresent();
+      assertThat(s3.listMultipartUploads(list -> list.bucket("backups")).uploads()).isEmpty();
     }
-    assertThat(request("GET", "?uploads=").body()).doesNotContain("unfinished");
   }
 
   @Test
@@ -266,7 +266,12 @@ class BackupCatalogIT {
         .hasMessageContaining("--endpoint");
     assertThatThrownBy(() -> read("backups", "no url", S3Server.KEYS, ""))
         .hasMessageContaining("is not a URL");
-    assertThatThrownBy(() -> read("backups", endpoint(), Map.of("ca.crt", "text"), ""))
+    assertThatThrownBy(() ->
+            read(
+                "backups",
+                endpoint(),
+                Map.of("accessKey", "a", "secretKey", "s", "ca.crt", "text"),
+                ""))
         .hasMessageContaining("not a certificate");
   }
 
@@ -282,15 +287,14 @@ class BackupCatalogIT {
     assertThat(BucketReader.bucketUrl(endpoint, "b-1", "eu-west-1")).isEqualTo(url);
   }
 
-  private HttpResponse<String> request(String method, String path) throws Exception {
-    URI uri = URI.create(endpoint() + "/backups/" + path);
-    var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.noBody());
-    new RequestSigner("backups", S3Server.KEYS.getOrDefault("secretKey", ""), "")
-        .headers(method, uri, "us-east-1", Instant.now())
-        .forEach(request::header);
-    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    }
+  private S3Client otherClient() {
+    return S3Client.builder()
+        .endpointOverride(URI.create(endpoint()))
+        .forcePathStyle(true)
+        .region(Region.US_EAST_1)
+        .credentialsProvider(
+            () -> AwsBasicCredentials.create("backups", S3Server.KEYS.get("secretKey")))
+        .build();
   }
 
   private String endpoint() {

@@ -1,7 +1,6 @@
 package io.upm.view.bucket;
 
-import io.upm.api.BackupStoreSpec;
-import java.net.http.HttpResponse;
+import io.upm.view.ViewException;
 import java.util.Optional;
 
 /** Tests whether a store's settings and keys give access to its bucket. */
@@ -21,28 +20,24 @@ public final class BucketAccess {
 
   /** Lists at most one object of the store's folder. */
   public static Optional<Obstacle> findObstacle(BucketReader bucket) {
-    BackupStoreSpec store = bucket.store();
-    String prefix = store.keyPrefix();
-    String query =
-        store.usesAzure() ? "comp=list&maxresults=1&restype=container" : "list-type=2&max-keys=1";
-    HttpResponse<byte[]> response =
-        bucket.send(
-            "GET",
-            "?" + query + (prefix.isEmpty() ? "" : "&prefix=" + RequestSigner.escape(prefix)));
-    String rootElement = store.usesAzure() ? "EnumerationResults" : "ListBucketResult";
-    if (BucketReader.listing(response, rootElement).isPresent()) {
+    try {
+      bucket.testListing();
       return Optional.empty();
+    } catch (ViewException e) {
+      if (e.getCause() instanceof BucketReader.StoreRefusalException refusal) {
+        return Optional.of(new Obstacle(String.valueOf(e.getMessage()), certainty(refusal.code)));
+      }
+      throw e;
     }
-    return Optional.of(
-        new Obstacle(
-            String.valueOf(bucket.refusal(prefix, response).getMessage()),
-            switch (BucketReader.errorCode(response)) {
-              case "NoSuchBucket", "ContainerNotFound" -> Optional.of(Certain.BUCKET);
-              case BucketReader.WRONG_REGION -> Optional.of(Certain.REGION);
-              case "InvalidAccessKeyId" -> Optional.of(Certain.ACCESS_KEY);
-              case "SignatureDoesNotMatch", "AuthenticationFailed" ->
-                  Optional.of(Certain.SECRET_KEY);
-              default -> Optional.empty();
-            }));
+  }
+
+  private static Optional<Certain> certainty(String errorCode) {
+    return switch (errorCode) {
+      case "NoSuchBucket", "ContainerNotFound" -> Optional.of(Certain.BUCKET);
+      case BucketReader.WRONG_REGION -> Optional.of(Certain.REGION);
+      case "InvalidAccessKeyId" -> Optional.of(Certain.ACCESS_KEY);
+      case "SignatureDoesNotMatch", "AuthenticationFailed" -> Optional.of(Certain.SECRET_KEY);
+      default -> Optional.empty();
+    };
   }
 }

@@ -1,5 +1,7 @@
 package io.upm.view.bucket;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.upm.view.ViewException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -8,20 +10,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import org.w3c.dom.Document;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.w3c.dom.Text;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import software.amazon.awssdk.services.s3.model.DeleteMarkerEntry;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsRequest;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /**
  * Finds what a versioned bucket had at a time. Each key has its newest version up to then, and
  * doesn't exist if that is a delete marker. The mover's {@code pastBackend} applies the same rule.
  *
- * @param pages returns a page of ListObjectVersions, given its prefix and its query
+ * @param pages returns a page of ListObjectVersions, given a request that lacks only the bucket
  */
 record BucketHistory(
-    Instant asOf, BucketLimits limits, BiFunction<String, String, Document> pages) {
+    Instant asOf,
+    BucketLimits limits,
+    Function<ListObjectVersionsRequest.Builder, ListObjectVersionsResponse> pages) {
   private record Version(String id, Instant written, boolean isDeleted) {
     /** Times may have whole seconds only. Of equal ones, the first with data wins. */
     Version orNewer(Version next) {
@@ -86,24 +91,23 @@ record BucketHistory(
   }
 
   private Page read(String prefix, Marker from) {
-    String query =
-        parameter("key-marker", from.key())
-            + parameter("prefix", prefix)
-            + parameter("version-id-marker", from.version())
-            + "versions=";
-    Element root = pages.apply(prefix, query).getDocumentElement();
+    var request = ListObjectVersionsRequest.builder();
+    ifGiven(prefix, request::prefix);
+    ifGiven(from.key(), request::keyMarker);
+    ifGiven(from.version(), request::versionIdMarker);
+    ListObjectVersionsResponse page = pages.apply(request);
     var versions = new HashMap<String, Version>();
-    for (Node entry = root.getFirstChild(); entry != null; entry = entry.getNextSibling()) {
-      boolean isDeleted = entry.getNodeName().equals("DeleteMarker");
-      if (isDeleted || entry.getNodeName().equals("Version")) {
-        Instant written = parseTime("the object store's LastModified", text(entry, "LastModified"));
-        if (!written.isAfter(asOf)) {
-          versions.merge(
-              text(entry, "Key"),
-              new Version(text(entry, "VersionId"), written, isDeleted),
-              Version::orNewer);
-        }
-      }
+    for (ObjectVersion one : page.versions()) {
+      keepNewest(
+          versions,
+          one.key(),
+          new Version(one.versionId(), one.lastModified(), /* isDeleted= */ false));
+    }
+    for (DeleteMarkerEntry one : page.deleteMarkers()) {
+      keepNewest(
+          versions,
+          one.key(),
+          new Version(one.versionId(), one.lastModified(), /* isDeleted= */ true));
     }
     if (from.version().isEmpty() && versions.containsKey(from.key())) {
       throw new ViewException(
@@ -111,32 +115,33 @@ record BucketHistory(
           "the object store repeats keys when it lists versions, so asOf can't be used with it. Bring the objects back with its own tools.");
     }
     // MinIO appends the id of its cache to the key, and also continues without it.
-    String lastKey = text(root, "NextKeyMarker").replaceFirst("\\[minio_cache:.*", "");
+    String lastKey =
+        requireNonNullElse(page.nextKeyMarker(), "").replaceFirst("\\[minio_cache:.*", "");
     return new Page(
         versions,
-        Optional.of(new Marker(lastKey, text(root, "NextVersionIdMarker")))
-            .filter(_ -> text(root, "IsTruncated").equals("true")));
+        Optional.of(new Marker(lastKey, requireNonNullElse(page.nextVersionIdMarker(), "")))
+            .filter(_ -> Boolean.TRUE.equals(page.isTruncated())));
   }
 
-  private static String parameter(String name, String value) {
-    return value.isEmpty() ? "" : name + "=" + RequestSigner.escape(value) + "&";
-  }
-
-  private static String text(Node parent, String name) {
-    for (Node child = parent.getFirstChild(); child != null; child = child.getNextSibling()) {
-      if (child.getNodeName().equals(name) && child.getFirstChild() instanceof Text text) {
-        return text.getData();
-      }
+  private void keepNewest(Map<String, Version> versions, String key, Version version) {
+    if (!version.written().isAfter(asOf)) {
+      versions.merge(key, version, Version::orNewer);
     }
-    return "";
   }
 
-  static Instant parseTime(String field, String text) {
+  private static void ifGiven(String value, Consumer<String> parameter) {
+    if (!value.isEmpty()) {
+      parameter.accept(value);
+    }
+  }
+
+  static Instant parseAsOf(String text) {
     try {
       return Instant.parse(text);
     } catch (DateTimeParseException e) {
       throw new ViewException(
-          ViewException.Kind.INVALID, field + " is not a time such as 2026-11-22T14:00:00Z");
+          ViewException.Kind.INVALID,
+          "the BackupStore's asOf is not a time such as 2026-11-22T14:00:00Z");
     }
   }
 }

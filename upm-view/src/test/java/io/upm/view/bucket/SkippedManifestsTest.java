@@ -103,8 +103,8 @@ class SkippedManifestsTest {
           .write(
               query == null
                   ? new byte[BucketLimits.DEFAULT.maxBodyBytes() + 1]
-                  : "<ListBucketResult><Prefix>shop/orders/%s</Prefix></ListBucketResult>"
-                      .formatted(query.endsWith("orders/") ? ID + "/" : "")
+                  : "<ListBucketResult><CommonPrefixes><Prefix>shop/orders/%s</Prefix></CommonPrefixes></ListBucketResult>"
+                      .formatted(query.contains("orders/") ? ID + "/" : "")
                       .getBytes(StandardCharsets.UTF_8));
     }
   }

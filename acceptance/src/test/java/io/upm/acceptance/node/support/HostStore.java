@@ -1,19 +1,18 @@
 package io.upm.acceptance.node.support;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.azure.core.util.Configuration;
+import com.azure.storage.blob.BlobContainerClientBuilder;
+import com.azure.storage.blob.BlobServiceVersion;
+import com.azure.storage.common.StorageSharedKeyCredential;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.BackupStoreSpec;
 import io.upm.testkit.engine.StoreRuleProxy;
 import io.upm.testkit.scenario.BackupBucket;
-import io.upm.view.bucket.AzureSigner;
 import io.upm.view.bucket.BucketReader;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,18 +158,13 @@ public final class HostStore implements AutoCloseable {
             key,
             directory,
             HostProgram.start(builder, host, port, directory.resolve("log")));
-    URI container = URI.create(store.endpoint() + "/" + BUCKET + "?restype=container");
-    var request =
-        HttpRequest.newBuilder(container)
-            .version(HttpClient.Version.HTTP_1_1)
-            .PUT(HttpRequest.BodyPublishers.noBody());
-    new AzureSigner(ACCESS_KEY, key)
-        .headers("PUT", container, Instant.now())
-        .forEach(request::header);
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
-          .isEqualTo(201);
-    }
+    new BlobContainerClientBuilder()
+        .endpoint(store.endpoint() + "/" + BUCKET)
+        .serviceVersion(BlobServiceVersion.V2021_12_02)
+        .credential(new StorageSharedKeyCredential(ACCESS_KEY, key))
+        .configuration(Configuration.NONE)
+        .buildClient()
+        .create();
     return store;
   }
 

@@ -1,5 +1,7 @@
 package io.upm.hub.engines.backup;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.upm.api.http.HttpProxy;
 import io.upm.api.http.ProxyRules;
 import io.upm.view.ViewException;
@@ -8,6 +10,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the addresses, time and memory of one read of a bucket. A project's owner chooses the
@@ -29,7 +33,10 @@ final class HubBucketLimits implements BucketLimits {
   private final StoreAddresses addresses;
   private final ProxyRules ownProxies;
   private final Duration timeout;
-  private final long started = System.nanoTime();
+
+  /** The time counts from the first request, because loading an SDK can take seconds. */
+  private final AtomicReference<@Nullable Long> started = new AtomicReference<>();
+
   private final AtomicLong requests = new AtomicLong();
   private final AtomicLong keptBytes = new AtomicLong();
 
@@ -54,7 +61,9 @@ final class HubBucketLimits implements BucketLimits {
 
   @Override
   public Duration admitRequest(URI uri, Optional<HttpProxy> proxy) {
-    Duration remaining = timeout.minusNanos(System.nanoTime() - started);
+    long now = System.nanoTime();
+    Duration remaining =
+        timeout.minusNanos(now - requireNonNullElse(started.compareAndExchange(null, now), now));
     if (!remaining.isPositive()) {
       throw refusal("it takes more than %d s.".formatted(timeout.toSeconds()));
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reads from a mock object store on this machine. */
 class BucketReadsIT {
-  private static final String FOLDER = "<Prefix>a/b/20261122T020000Z-b-0/</Prefix>";
+  private static final String FOLDER = folder("a/b/20261122T020000Z-b-0/");
   private static final String MANIFEST =
       "{\"engine\":\"mysql\",\"ended\":\"2026-11-22T02:01:00Z\",\"position\":{%s}}";
 
@@ -49,7 +49,10 @@ class BucketReadsIT {
                   query == null
                       ? manifest
                       : "<ListBucketResult>%s</ListBucketResult>"
-                          .formatted(query.endsWith("=a/") ? "<Prefix>a/b/</Prefix>" : listing);
+                          .formatted(
+                              List.of(query.split("&", -1)).contains("prefix=a/")
+                                  ? folder("a/b/")
+                                  : listing);
               exchange.sendResponseHeaders(200, 0);
               exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
               exchange.getResponseBody().flush();
@@ -123,6 +126,10 @@ class BucketReadsIT {
         .failsWithin(Duration.ofMinutes(1))
         .withThrowableThat()
         .withMessageContaining("more than 12 s");
+  }
+
+  private static String folder(String prefix) {
+    return "<CommonPrefixes><Prefix>%s</Prefix></CommonPrefixes>".formatted(prefix);
   }
 
   private void assertRefused(String reason) {
