@@ -349,9 +349,9 @@ class HubHttpTest extends WithRunningHub {
     }
     assertThat(adminPort.sendToOrigin("GET", "/metrics", null).text())
         .contains(
-            "upm_hub_requests_total{code=\"503\"} 2\n",
-            "upm_hub_projects 0\n",
-            "upm_hub_open_streams 0\n");
+            "upm_hub_requests_total{code=\"503\"} 2.0\n",
+            "upm_hub_projects 0.0\n",
+            "upm_hub_open_streams 0.0\n");
     admin.sendToOrigin("GET", "/metrics", null).problem(Reason.NOT_FOUND);
     adminPort.get("/me").problem(Reason.NOT_FOUND);
     adminPort.sendToOrigin("GET", "/", null).problem(Reason.NOT_FOUND);

@@ -87,7 +87,7 @@ class HubStreamTest extends WithRunningHub {
                         .atPort(fixture.hub.adminPort())
                         .sendToOrigin("GET", "/metrics", null)
                         .text())
-                .contains("upm_hub_open_streams 0\n"));
+                .contains("upm_hub_open_streams 0.0\n"));
   }
 
   @Test

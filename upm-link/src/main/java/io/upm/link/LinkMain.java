@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.upm.api.http.HttpProxy;
 import io.upm.link.client.LinkClient;
 import io.upm.link.client.SecretLinkStore;
@@ -54,18 +57,12 @@ public final class LinkMain {
                 exchange,
                 link.isRunning() ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE,
                 link.isRunning() ? "ok\n" : "The link has stopped.\n"));
+    var metrics = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Gauge.builder("upm_link_connections", link::connections)
+        .description("The replicas of the hub that the link is connected to.")
+        .register(metrics);
     health.createContext(
-        "/metrics",
-        exchange ->
-            reply(
-                exchange,
-                HttpURLConnection.HTTP_OK,
-                """
-                # HELP upm_link_connections The replicas of the hub that the link is connected to.
-                # TYPE upm_link_connections gauge
-                upm_link_connections %d
-                """
-                    .formatted(link.connections())));
+        "/metrics", exchange -> reply(exchange, HttpURLConnection.HTTP_OK, metrics.scrape()));
     health.setExecutor(Thread::startVirtualThread);
     health.start();
     LOG.info(

@@ -1,40 +1,31 @@
 package io.upm.hub.http;
 
-import java.util.HashSet;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 
-/** Counts requests, and writes the text format of Prometheus. */
+/** Counts requests, and returns all of the hub's metrics in the text format of Prometheus. */
 final class HubMetrics {
-  private final Map<Integer, LongAdder> requestsByStatus = new ConcurrentHashMap<>();
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
   void countRequest(int status) {
-    requestsByStatus.computeIfAbsent(status, _ -> new LongAdder()).increment();
+    registry.counter("upm_hub_requests", "code", String.valueOf(status)).increment();
   }
 
   /**
-   * @param gauges by name, which may be followed by labels
+   * @param gauges by name. One that is unknown at the moment is missing, also in the result.
    */
-  String render(Map<String, Long> gauges, int openStreams) {
-    var text = new StringBuilder("# TYPE upm_hub_requests_total counter\n");
-    new TreeMap<>(requestsByStatus)
-        .forEach((status, count) ->
-            text.append("upm_hub_requests_total{code=\"%d\"} %d\n".formatted(status, count.sum())));
-    var all = new TreeMap<>(gauges);
+  synchronized String render(Map<String, Long> gauges, int openStreams) {
+    var all = new HashMap<>(gauges);
     all.put("upm_hub_open_streams", (long) openStreams);
     all.put(
         "upm_hub_heap_used_bytes",
         Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
-    var declared = new HashSet<String>();
-    all.forEach((series, value) -> {
-      String name = series.split("\\{", 2)[0];
-      if (declared.add(name)) {
-        text.append("# TYPE %s gauge\n".formatted(name));
-      }
-      text.append("%s %d\n".formatted(series, value));
-    });
-    return text.toString();
+    registry.getMeters().stream().filter(Gauge.class::isInstance).forEach(registry::remove);
+    all.forEach((name, value) -> Gauge.builder(name, () -> value).register(registry));
+    return registry.scrape();
   }
 }
