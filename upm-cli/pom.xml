@@ -84,7 +84,41 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- Java opens every jar at each start. Only the runtime's controllers and compilers need these; ToolPackageIT checks that. -->
+              <excludeGroupIds>
+                io.grpc,io.perfmark,com.google.guava,com.google.code.gson,io.micrometer,io.prometheus,org.hdrhistogram,ch.qos.logback,
+                com.google.android,com.google.errorprone,com.google.j2objc,com.google.code.findbugs,org.codehaus.mojo
+              </excludeGroupIds>
+              <excludeArtifactIds>bcprov-jdk18on</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Copies Bouncy Castle without its signed manifest. That has a digest for each class, and reading it takes 20 ms of each start. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <outputFile>${project.build.directory}/lib/bcprov-jdk18on-${bouncycastle.version}.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes><include>org.bouncycastle:bcprov-jdk18on</include></includes>
+                <excludes><exclude>io.upm:*</exclude></excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude><exclude>META-INF/*.SF</exclude><exclude>META-INF/*.?SA</exclude>
+                    <!-- Only the manifest activates these. The classes for Java 8 do all that the tool needs. -->
+                    <exclude>META-INF/versions/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
             </configuration>
           </execution>
         </executions>
