@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
+    <dependency><groupId>io.upm</groupId><artifactId>upm-records</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -5,8 +5,8 @@
 declare -A SQLITE_FOLDER=([amd64]=x86_64 [arm64]=aarch64)
 
 # The image also runs the link, with these jars. upm-hub.jar has the configuration of the log.
-LINK_JARS=(upm-link-\* upm-api-\* upm-hub jackson-\* kubernetes-client-api-\* kubernetes-model-{common,core}-\* logback-\* slf4j-api-\* snakeyaml-\*
-  micrometer-\* prometheus-metrics-\*)
+LINK_JARS=(upm-link-\* upm-api-\* upm-records-\* upm-hub jackson-\* kubernetes-client-api-\* kubernetes-model-{common,core}-\* logback-\* slf4j-api-\* snakeyaml-\*
+  micrometer-\* prometheus-metrics-{config,core,exposition-textformats,model,tracer-common}-\*)
 
 # take_hub FOLDER: copies what goes into the image.
 take_hub() {

@@ -2,7 +2,7 @@ package io.upm.view;
 
 import java.util.regex.Pattern;
 
-/** Quotes the words of a command that a user can paste into a POSIX shell. */
+/** Quotes words for a POSIX shell, in scripts and in commands that a user can paste. */
 public final class ShellWords {
   private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
@@ -10,6 +10,11 @@ public final class ShellWords {
 
   /** Returns the text as one word, which is quoted only if the shell would change it otherwise. */
   public static String quoteIfNeeded(String text) {
-    return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    return PLAIN.matcher(text).matches() ? text : quote(text);
+  }
+
+  /** Returns the text as one word in single quotes, also where it is the name of a command. */
+  public static String quote(String text) {
+    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -25,7 +25,7 @@ status:
   agent: {version: 0.2.0, plugin: mysql@0.2.0}
   conditions:
   - {type: Ready, status: "True", reason: Serving, message: "the engine is serving clients", lastTransitionTime: "2026-03-01T11:58:00Z"}
-  - {type: VolumesSized, status: "False", reason: Full, message: "the data volume is full (less than 64 MiB of 10 GiB is free): increase its size in spec.storages of UnitSet orders, or free up space on it", lastTransitionTime: "2026-03-01T11:58:00Z"}
+  - {type: VolumesSized, status: "False", reason: Full, message: "the data volume is full (less than 64.0 MiB of 10.0 GiB is free): increase its size in spec.storages of UnitSet orders, or free up space on it", lastTransitionTime: "2026-03-01T11:58:00Z"}
 ---
 apiVersion: upm.syntropycloud.io/v1alpha2
 kind: Unit

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.LocalDownloads;
+import io.upm.runtime.plan.WorkDirectories;
 import io.upm.runtime.plugin.VerifiedBuild;
 import io.upm.runtime.plugin.source.OciLayout;
 import io.upm.runtime.plugin.source.PluginRejectedException;
@@ -22,7 +23,6 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -297,10 +297,8 @@ final class Assembler {
     if (!Files.exists(directory)) {
       return;
     }
-    try (Stream<Path> all = Files.walk(directory)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
+    try {
+      WorkDirectories.delete(directory);
     } catch (IOException e) {
       throw new UncheckedIOException("can't delete " + directory, e);
     }

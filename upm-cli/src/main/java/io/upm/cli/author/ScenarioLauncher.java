@@ -3,6 +3,7 @@ package io.upm.cli.author;
 import io.fabric8.kubernetes.client.Config;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
+import io.upm.view.ShellWords;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +91,7 @@ final class ScenarioLauncher {
                 "-cp",
                 classPath,
                 TOOL_MAIN_CLASS)
-            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+            .map(ShellWords::quote)
             .collect(Collectors.joining(" "));
     Path script =
         Files.writeString(folder.resolve("upm"), "#!/bin/sh\nexec %s \"$@\"\n".formatted(command));

@@ -16,6 +16,7 @@ import io.upm.cli.command.ManifestFile;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.InputFiles;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.RefusalOverride;
@@ -35,11 +36,8 @@ import io.upm.view.planner.OperationPlan;
 import io.upm.view.planner.RestorePlanner;
 import io.upm.view.planner.RestoreSource;
 import io.upm.view.planner.RestoreTarget;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -51,7 +49,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -356,12 +353,7 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   private static ObjectNode readUnitSet(Path file) {
-    String text;
-    try (InputStream stream = Files.newInputStream(file)) {
-      text = new UnicodeReader(stream).readAllAsString();
-    } catch (IOException e) {
-      throw new CliException(ExitCodes.USAGE, "--filename: %s can't be read".formatted(file));
-    }
+    String text = InputFiles.readManifests(file.toString(), ExitCodes.USAGE);
     List<GenericKubernetesResource> sets =
         ManifestFile.read(file.toString(), text).stream()
             .map(ManifestFile.Manifest::object)

@@ -16,6 +16,7 @@ import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.InputFiles;
 import io.upm.cli.text.PlanText;
 import io.upm.cli.text.Style;
 import io.upm.runtime.engine.PluginDirectory;
@@ -31,9 +32,7 @@ import io.upm.view.plan.PlanView.FieldChange;
 import io.upm.view.plan.PlanView.ObjectPlan;
 import io.upm.view.plan.PlanView.Verb;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +40,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.yaml.snakeyaml.reader.UnicodeReader;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -130,16 +128,8 @@ public final class Planning {
   private List<Manifest> manifests() {
     var manifests = new ArrayList<Manifest>();
     for (String file : files) {
-      boolean piped = file.equals("-");
-      try (InputStream stream = piped ? System.in : Files.newInputStream(Path.of(file))) {
-        // The reader drops a byte order mark, and understands UTF-16 as PowerShell writes it.
-        String text = new UnicodeReader(stream).readAllAsString();
-        manifests.addAll(ManifestFile.read(piped ? "standard input" : file, text));
-      } catch (CharacterCodingException e) {
-        throw new CliException(ExitCodes.FAILURE, "%s is not UTF-8 text".formatted(file));
-      } catch (IOException e) {
-        throw new CliException(ExitCodes.FAILURE, "%s can't be read".formatted(file));
-      }
+      String text = InputFiles.readManifests(file, ExitCodes.FAILURE);
+      manifests.addAll(ManifestFile.read(InputFiles.describe(file), text));
     }
     if (manifests.isEmpty()) {
       throw new CliException(ExitCodes.FAILURE, "no manifest was found in " + files);

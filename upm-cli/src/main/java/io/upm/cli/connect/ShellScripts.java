@@ -1,5 +1,7 @@
 package io.upm.cli.connect;
 
+import static io.upm.view.ShellWords.quote;
+
 import io.upm.spi.instance.ClientShell;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,9 +71,5 @@ record ShellScripts(Path directory) {
   String abort() {
     return "if read -r pid <%s; then kill -s TERM -- \"-$pid\"; fi\nrm -rf %s\n"
         .formatted(quote(directory.resolve(PID).toString()), quote(directory.toString()));
-  }
-
-  private static String quote(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.upm.host.archive.Digests;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,12 +52,7 @@ final class OneTimeLogin {
   }
 
   private String digest() {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return Digests.sha256(token.getBytes(UTF_8));
   }
 
   private static String base64(String text) {

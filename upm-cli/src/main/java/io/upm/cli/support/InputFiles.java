@@ -7,9 +7,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** Reads the small text files that options name. The name {@code -} is standard input. */
+/** Reads the text files that options name. The name {@code -} is standard input. */
 public final class InputFiles {
   public static final String STANDARD_INPUT = "-";
 
@@ -24,28 +25,34 @@ public final class InputFiles {
    * @param option the option or variable that names the file
    */
   public static String read(String option, String file, UserTerminal terminal) {
+    return read(option, file, terminal::standardInput, MAX_BYTES, ExitCodes.USAGE);
+  }
+
+  /** Reads the manifests of {@code --filename}, which may be of any size, like {@link #read}. */
+  public static String readManifests(String file, int exitCodeOnFailure) {
+    return read("--filename", file, () -> System.in, Integer.MAX_VALUE, exitCodeOnFailure);
+  }
+
+  private static String read(
+      String option, String file, Supplier<InputStream> standardInput, int maxBytes, int exitCode) {
+    String fault;
     try (InputStream stream =
-        file.equals(STANDARD_INPUT)
-            ? terminal.standardInput()
-            : Files.newInputStream(Path.of(file))) {
-      byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
-      if (bytes.length > MAX_BYTES) {
-        throw invalid(option, file, "is larger than %d KiB".formatted(MAX_BYTES / 1024));
+        file.equals(STANDARD_INPUT) ? standardInput.get() : Files.newInputStream(Path.of(file))) {
+      byte[] bytes = stream.readNBytes(maxBytes);
+      if (bytes.length < maxBytes || stream.read() < 0) {
+        return new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString();
       }
-      return new UnicodeReader(new ByteArrayInputStream(bytes)).readAllAsString();
+      fault = "is larger than %d KiB".formatted(maxBytes / 1024);
     } catch (CharacterCodingException e) {
-      throw invalid(option, file, "is not UTF-8 text");
+      fault = "is not UTF-8 text";
     } catch (IOException | InvalidPathException e) {
-      throw invalid(option, file, "doesn't exist or is not readable");
+      fault = "doesn't exist or is not readable";
     }
+    throw new CliException(exitCode, "%s: %s %s".formatted(option, describe(file), fault));
   }
 
   /** Returns the file's name for a message. */
   public static String describe(String file) {
     return file.equals(STANDARD_INPUT) ? "standard input" : file;
-  }
-
-  private static CliException invalid(String option, String file, String fault) {
-    return new CliException(ExitCodes.USAGE, "%s: %s %s".formatted(option, describe(file), fault));
   }
 }

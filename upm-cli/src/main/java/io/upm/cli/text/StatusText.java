@@ -2,6 +2,7 @@ package io.upm.cli.text;
 
 import io.upm.cli.text.Table.Column;
 import io.upm.view.DurationText;
+import io.upm.view.SizeText;
 import io.upm.view.StatusView;
 import io.upm.view.StatusView.BackupRow;
 import io.upm.view.StatusView.CallRow;
@@ -323,16 +324,11 @@ public final class StatusText {
           backup.unit(),
           backup.phase(),
           ended == null ? "" : DurationText.format(Duration.between(ended, options.now())) + " ago",
-          bytes == null ? "" : size(bytes),
+          bytes == null ? "" : SizeText.format(bytes),
           backup.verified(),
           backup.location());
     }
     return lines(table);
-  }
-
-  private static String size(long bytes) {
-    long kibi = (bytes + 1023) / 1024;
-    return kibi < 10_240 ? kibi + " KiB" : kibi / 1024 + " MiB";
   }
 
   /**

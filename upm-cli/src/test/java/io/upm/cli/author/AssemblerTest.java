@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.cli.ScriptedUser;
 import io.upm.cli.author.Assembler.Failure;
-import io.upm.runtime.plugin.source.PluginCache;
+import io.upm.host.archive.Digests;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -283,8 +283,7 @@ class AssemblerTest {
       entry(out, "classes/META-INF/services/io.upm.spi.EnginePlugin", "a.b.C");
       entry(out, "classes/content.txt", content);
     }
-    byte[] digest = PluginCache.sha256().digest(Files.readAllBytes(zip));
-    return HexFormat.of().formatHex(digest);
+    return Digests.sha256(zip);
   }
 
   private static String properties(String id, String version) {

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes digests of files. */
+/** Computes SHA-256 digests. */
 public final class Digests {
   private Digests() {}
 
@@ -21,7 +21,12 @@ public final class Digests {
     }
   }
 
-  static MessageDigest newSha256() {
+  /** Returns the SHA-256 in lower-case hexadecimal. */
+  public static String sha256(byte[] content) {
+    return HexFormat.of().formatHex(newSha256().digest(content));
+  }
+
+  public static MessageDigest newSha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

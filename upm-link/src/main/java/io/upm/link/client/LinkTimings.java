@@ -1,5 +1,6 @@
 package io.upm.link.client;
 
+import io.upm.records.time.ExponentialBackoff;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -33,7 +34,8 @@ public record LinkTimings(Duration heartbeat) {
 
   /** Returns the pause after a number of failed attempts to reach any replica. */
   Duration afterFailures(int failures) {
-    return withJitter(heartbeat.dividedBy(16).multipliedBy(1L << Math.clamp(failures - 1, 0, 4)));
+    return withJitter(
+        new ExponentialBackoff(heartbeat.dividedBy(16), heartbeat).delayAfter(failures));
   }
 
   /**

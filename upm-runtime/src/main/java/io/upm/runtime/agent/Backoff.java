@@ -1,27 +1,22 @@
 package io.upm.runtime.agent;
 
+import io.upm.records.time.ExponentialBackoff;
 import java.time.Duration;
 
-/** Exponential backoff with an upper bound. Not thread-safe. */
+/** Counts the failures in a row, and returns their delays. Not thread-safe. */
 final class Backoff {
-  private final Duration initial;
-  private final Duration max;
-  private Duration next;
+  private final ExponentialBackoff delays;
+  private int failures;
 
   Backoff(Duration initial, Duration max) {
-    this.initial = initial;
-    this.max = max;
-    this.next = initial;
+    this.delays = new ExponentialBackoff(initial, max);
   }
 
   Duration next() {
-    Duration delay = next;
-    Duration doubled = next.multipliedBy(2);
-    next = doubled.compareTo(max) > 0 ? max : doubled;
-    return delay;
+    return delays.delayAfter(++failures);
   }
 
   void reset() {
-    next = initial;
+    failures = 0;
   }
 }

@@ -6,10 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.host.archive.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /**
  * Serializes objects to canonical JSON, with sorted keys and without unset fields. Equal objects
@@ -36,11 +34,9 @@ public final class CanonicalJson {
   public static String hash(Object object) {
     try {
       byte[] text = MAPPER.writeValueAsString(object).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
+      return Digests.sha256(text);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("can't serialize to JSON: " + object.getClass(), e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
     }
   }
 }

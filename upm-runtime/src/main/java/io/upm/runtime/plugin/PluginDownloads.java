@@ -1,5 +1,6 @@
 package io.upm.runtime.plugin;
 
+import io.upm.records.time.ExponentialBackoff;
 import io.upm.runtime.plugin.source.ClusterArchives;
 import io.upm.runtime.plugin.source.DesiredBuild;
 import io.upm.runtime.plugin.source.PluginRejectedException;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PluginDownloads implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PluginDownloads.class);
-  private static final Duration INITIAL_RETRY_DELAY = Duration.ofSeconds(2);
-  private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
+  private static final ExponentialBackoff RETRIES =
+      new ExponentialBackoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   /** The state of a download. */
@@ -132,14 +133,9 @@ final class PluginDownloads implements AutoCloseable {
     }
 
     private void run() {
-      Duration delay = INITIAL_RETRY_DELAY;
       try {
-        while (!tryDownload()) {
-          Thread.sleep(delay);
-          delay =
-              delay.multipliedBy(2).compareTo(MAX_RETRY_DELAY) < 0
-                  ? delay.multipliedBy(2)
-                  : MAX_RETRY_DELAY;
+        for (int failures = 1; !tryDownload(); failures++) {
+          Thread.sleep(RETRIES.delayAfter(failures));
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.UnitStatus;
 import io.upm.records.recovery.RecoveryCodec;
+import io.upm.records.time.ExponentialBackoff;
 import io.upm.runtime.recovery.RecoveryDecision.Verb;
 import io.upm.runtime.recovery.RecoveryDecision.Write;
 import io.upm.view.operation.ActionCall;
@@ -25,6 +26,10 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
 
   /** A failover explains this many failed attempts, so the progress doesn't show them. */
   private static final int QUIET_ATTEMPTS = 2;
+
+  /** The pauses double, so that the attempts outlast a slow failover. */
+  private static final ExponentialBackoff PAUSES =
+      new ExponentialBackoff(Duration.ofSeconds(2), Duration.ofSeconds(64));
 
   /** The state of the step. */
   sealed interface State {}
@@ -87,11 +92,10 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
       return new GivenUp(
           "The last of %d attempts has failed: %s".formatted(attempt, status.message()));
     }
-    // The pauses double, so that the attempts outlast a slow failover.
     boolean isDue =
         status.completionTime() == null
             || !Instant.parse(status.completionTime())
-                .plusSeconds(1L << attempt)
+                .plus(PAUSES.delayAfter(attempt))
                 .isAfter(observed.now());
     if (isDue) {
       return start(attempt + 1, desired);

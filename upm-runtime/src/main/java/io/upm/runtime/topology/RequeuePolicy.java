@@ -1,5 +1,6 @@
 package io.upm.runtime.topology;
 
+import io.upm.records.time.ExponentialBackoff;
 import io.upm.spi.topology.Intent;
 import io.upm.spi.topology.Step;
 import java.time.Duration;
@@ -27,8 +28,8 @@ final class RequeuePolicy {
 
   private static final Duration MIN_OPERATION_DELAY = Duration.ofMillis(20);
   private static final Duration MIN_DELAY = Duration.ofMillis(100);
-  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(500);
-  private static final Duration MAX_BACKOFF = Duration.ofSeconds(60);
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofMillis(500), Duration.ofSeconds(60));
 
   /** How many different steps may follow each other without a delay. */
   private static final int MAX_BURST = 64;
@@ -52,7 +53,7 @@ final class RequeuePolicy {
       return min(left, interval);
     }
     expiredDeadlines++;
-    return expiredDeadlines == 1 ? MIN_DELAY : min(backoff(expiredDeadlines), interval);
+    return expiredDeadlines == 1 ? MIN_DELAY : min(BACKOFF.delayAfter(expiredDeadlines), interval);
   }
 
   /**
@@ -80,7 +81,7 @@ final class RequeuePolicy {
     failures = 0;
     repeats = step.equals(lastStep) ? repeats + 1 : 0;
     lastStep = step;
-    return repeats > 0 ? backoff(repeats) : afterProgress();
+    return repeats > 0 ? BACKOFF.delayAfter(repeats) : afterProgress();
   }
 
   /** Returns the delay after the memory was persisted. */
@@ -103,7 +104,7 @@ final class RequeuePolicy {
 
   Duration afterFailure() {
     failures++;
-    return backoff(failures);
+    return BACKOFF.delayAfter(failures);
   }
 
   /**
@@ -113,14 +114,10 @@ final class RequeuePolicy {
   static Duration withinIntent(Duration delay, Optional<Intent> intent, Instant now) {
     return intent
             .filter(one -> now.isBefore(one.deadline()))
-            .filter(one -> now.isBefore(one.began().plus(MAX_BACKOFF)))
+            .filter(one -> now.isBefore(one.began().plus(BACKOFF.max())))
             .isPresent()
-        ? min(delay, INITIAL_BACKOFF)
+        ? min(delay, BACKOFF.initial())
         : delay;
-  }
-
-  private static Duration backoff(int times) {
-    return min(INITIAL_BACKOFF.multipliedBy(1L << Math.min(times - 1, 10)), MAX_BACKOFF);
   }
 
   static Duration min(Duration one, Duration other) {

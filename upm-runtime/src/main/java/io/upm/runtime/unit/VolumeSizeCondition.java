@@ -6,6 +6,7 @@ import io.upm.api.Owners;
 import io.upm.api.Reasons;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView.FullVolume;
+import io.upm.view.SizeText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,6 @@ import java.util.stream.Collectors;
  * requested size and enough free space. Has no side effects.
  */
 final class VolumeSizeCondition {
-  private static final long GIBI = 1L << 30;
 
   private VolumeSizeCondition() {}
 
@@ -67,8 +67,8 @@ final class VolumeSizeCondition {
     return "the %s volume is full (less than %s of %s is free): %s"
         .formatted(
             volume.name(),
-            formatSize(volume.belowBytes()),
-            formatSize(volume.sizeBytes()),
+            SizeText.format(volume.belowBytes()),
+            SizeText.format(volume.sizeBytes()),
             advice(unit, volume));
   }
 
@@ -86,10 +86,6 @@ final class VolumeSizeCondition {
                     .formatted(set.getKind(), set.getName()))
             .orElse("increase its size in spec.volumeClaimTemplates")
         + ", or free up space on it";
-  }
-
-  private static String formatSize(long bytes) {
-    return bytes < 10 * GIBI ? (bytes >> 20) + " MiB" : (bytes >> 30) + " GiB";
   }
 
   private static DesiredCondition not(String reason, String message) {

@@ -152,9 +152,9 @@ class MaintenanceTest {
 
     assertThat(sized(views))
         .isEqualTo(
-            "the data volume is full (less than 1 MiB of 3967 MiB is free): increase its"
+            "the data volume is full (less than 1.0 MiB of 3.9 GiB is free): increase its"
                 + " size in spec.volumeClaimTemplates, or free up space on it; the log volume is"
-                + " full (less than 2048 MiB of 100 GiB is free): free up space on it");
+                + " full (less than 2.0 GiB of 100.0 GiB is free): free up space on it");
     assertThat(views.status().phase()).isEqualTo(UnitStatus.Phase.READY);
     assertThat(views.status().waitingFor()).isNull();
 

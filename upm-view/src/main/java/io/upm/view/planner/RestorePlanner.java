@@ -12,6 +12,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.records.time.TypedTime;
+import io.upm.view.ShellWords;
 import io.upm.view.ViewException;
 import io.upm.view.backup.RestoreChoice;
 import io.upm.view.backup.RestoreManifest;
@@ -349,12 +350,12 @@ public final class RestorePlanner {
     if (isReadOnly) {
       policy.withObjectProperty("backup").put("store", "STORE");
     }
-    return " To change that, run%s: kubectl patch unitset %s -n %s --type merge -p '{\"spec\":%s}'"
+    return " To change that, run%s: kubectl patch unitset %s -n %s --type merge -p %s"
         .formatted(
             isReadOnly ? " with a writable STORE" : "",
             target.name(),
             target.cluster().namespace(),
-            policy.toString().replace("'", "'\\''"));
+            ShellWords.quote("{\"spec\":%s}".formatted(policy)));
   }
 
   /** Returns the fields that a second attempt changes. */

@@ -3,13 +3,13 @@ package io.upm.runtime.plugin.source;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.upm.host.archive.Digests;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -74,7 +74,7 @@ final class OciFetcher {
       }
       body = WebClient.readSmallBody(response, MAX_MANIFEST);
     }
-    String digest = "sha256:" + HexFormat.of().formatHex(sha256().digest(body));
+    String digest = "sha256:" + Digests.sha256(body);
     if (source.reference().startsWith("sha256:") && !source.reference().equals(digest)) {
       throw new PluginRejectedException(
           PluginRejectedException.Reason.DIGEST_MISMATCH,
@@ -109,7 +109,7 @@ final class OciFetcher {
       PluginSource.Oci source, Layer layer, OutputStream into, Fetcher.Progress progress)
       throws IOException, PluginRejectedException, InterruptedException {
     URI uri = registry.uri(source, "blobs/" + layer.digest());
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.newSha256();
     try (WebClient.Response response = registry.get(source, uri, "*/*")) {
       if (response.status() != OK) {
         throw new IOException(
@@ -138,13 +138,5 @@ final class OciFetcher {
   private static PluginRejectedException notAPlugin(PluginSource.Oci source, String reason) {
     return new PluginRejectedException(
         PluginRejectedException.Reason.NOT_A_PLUGIN, source.text() + " " + reason);
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM supports SHA-256", e);
-    }
   }
 }

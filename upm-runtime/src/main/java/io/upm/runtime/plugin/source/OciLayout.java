@@ -3,11 +3,11 @@ package io.upm.runtime.plugin.source;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.host.archive.Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 
 /**
  * Writes an OCI image layout with one artifact per plugin, equal to what {@code oras push} would
@@ -56,7 +56,7 @@ public final class OciLayout {
   }
 
   private ObjectNode blob(String type, byte[] content) throws IOException {
-    String digest = HexFormat.of().formatHex(PluginCache.sha256().digest(content));
+    String digest = Digests.sha256(content);
     Files.write(root.resolve("blobs").resolve("sha256").resolve(digest), content);
     return JSON.createObjectNode()
         .put("mediaType", type)

@@ -1,17 +1,14 @@
 package io.upm.runtime.plugin.source;
 
+import io.upm.host.archive.Digests;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -52,7 +49,7 @@ public final class PluginCache {
     if (!Files.isRegularFile(zip)) {
       return Optional.empty();
     }
-    if (digest(zip).equals(digest)) {
+    if (Digests.sha256(zip).equals(digest)) {
       return Optional.of(zip);
     }
     LOG.warn("deleting the corrupt archive {}; it is fetched again when it is needed", zip);
@@ -85,7 +82,7 @@ public final class PluginCache {
 
     /** Opens the stream for its bytes. */
     public OutputStream open() throws IOException {
-      return new DigestOutputStream(Files.newOutputStream(file), sha256()) {
+      return new DigestOutputStream(Files.newOutputStream(file), Digests.newSha256()) {
         @Override
         public void close() throws IOException {
           super.close();
@@ -149,21 +146,6 @@ public final class PluginCache {
       return Files.getLastModifiedTime(file).toInstant().isBefore(clock.instant().minus(GRACE));
     } catch (NoSuchFileException e) {
       return false;
-    }
-  }
-
-  private static String digest(Path file) throws IOException {
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), sha256())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(((DigestInputStream) in).getMessageDigest().digest());
-    }
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM supports SHA-256", e);
     }
   }
 }

@@ -3,9 +3,8 @@ package io.upm.runtime.plugin.source;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.host.archive.Digests;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -13,10 +12,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
 import java.security.cert.Certificate;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -169,14 +166,10 @@ public final class PluginPush {
   }
 
   private static String digest(byte[] content) {
-    return "sha256:" + HexFormat.of().formatHex(OciFetcher.sha256().digest(content));
+    return "sha256:" + Digests.sha256(content);
   }
 
   private static String digest(Path file) throws IOException {
-    try (InputStream content = Files.newInputStream(file);
-        var in = new DigestInputStream(content, OciFetcher.sha256())) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return "sha256:" + HexFormat.of().formatHex(in.getMessageDigest().digest());
-    }
+    return "sha256:" + Digests.sha256(file);
   }
 }

@@ -11,6 +11,7 @@ import io.upm.api.FailoverRecord;
 import io.upm.api.FailoverRecordSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
+import io.upm.records.time.ExponentialBackoff;
 import io.upm.runtime.kube.Indexes;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ReducedItemStore;
@@ -43,9 +44,8 @@ public final class FailoverRecordWriter implements AutoCloseable {
   private static final String FIELD_MANAGER = "upm-topology-records";
   private static final int UID_DIGITS = 8;
   private static final int MAX_ATTEMPTS = 8;
-
-  /** The delay doubles with each further failure. */
-  private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(500);
+  private static final ExponentialBackoff RETRIES =
+      new ExponentialBackoff(Duration.ofMillis(500), Duration.ofSeconds(64));
 
   private final KubernetesClient client;
   private final SharedIndexInformer<FailoverRecord> informer;
@@ -170,7 +170,7 @@ public final class FailoverRecordWriter implements AutoCloseable {
           requeue(next.get());
         }
         try {
-          Thread.sleep(FIRST_RETRY_DELAY.multipliedBy(1L << (failures - 1)));
+          Thread.sleep(RETRIES.delayAfter(failures));
         } catch (InterruptedException interrupted) {
           Thread.currentThread().interrupt();
         }
