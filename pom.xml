@@ -161,6 +161,8 @@
       </dependency>
 
       <!-- Transitive, named here because the families above disagree. -->
+      <dependency><groupId>com.azure</groupId><artifactId>azure-json</artifactId><version>1.5.1</version></dependency>
+      <dependency><groupId>com.microsoft.azure</groupId><artifactId>msal4j</artifactId><version>1.26.0</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>5.19.1</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna-platform</artifactId><version>5.19.1</version></dependency>
       <dependency><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId><version>17.0.0</version></dependency>
