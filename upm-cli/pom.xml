@@ -22,6 +22,9 @@
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-httpclient-okhttp</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <!-- A module that also depends on the runtime would otherwise get the view without them. -->
+    <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
+    <dependency><groupId>com.azure</groupId><artifactId>azure-storage-blob</artifactId></dependency>
     <!-- The credential chains, which only the tool may use. AWS's chain finds the modules for roles and logins by name. -->
     <dependency><groupId>com.azure</groupId><artifactId>azure-identity</artifactId></dependency>
     <dependency><groupId>com.azure</groupId><artifactId>azure-core-http-jdk-httpclient</artifactId><scope>runtime</scope></dependency>
@@ -68,9 +71,9 @@
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Resources only. -->
                 <dependency>io.upm:upm-archetype</dependency>
-                <!-- The credential chains load them. -->
+                <!-- The view and the credential chains use them. -->
                 <dependency>software.amazon.awssdk:*</dependency>
-                <dependency>com.azure:azure-core-http-jdk-httpclient</dependency>
+                <dependency>com.azure:*</dependency>
                 <!-- The runtime's test fixtures need it. -->
                 <dependency>io.upm:upm-testkit</dependency>
               </ignoredUnusedDeclaredDependencies>
