@@ -124,7 +124,7 @@ record UserCredentials(BackupStore store, @Nullable String endpoint, Map<String,
             throw refusal(problem);
           }
         };
-    var unused = explained.get();
+    var _ = explained.get();
     return explained;
   }
 

@@ -115,7 +115,7 @@ final class AzureBucketClient implements BucketClient {
 
   private static void requireBase64(String key) {
     try {
-      var unused = Base64.getDecoder().decode(key);
+      var _ = Base64.getDecoder().decode(key);
     } catch (IllegalArgumentException e) {
       throw new ViewException(
           ViewException.Kind.REFUSED,
@@ -139,7 +139,7 @@ final class AzureBucketClient implements BucketClient {
 
   @Override
   public void listOneObject(String prefix) {
-    var unused =
+    var _ =
         container
             .listBlobs(below(prefix).setMaxResultsPerPage(1), /* timeout= */ null)
             .iterableByPage()

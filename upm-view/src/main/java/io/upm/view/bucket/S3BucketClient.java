@@ -135,7 +135,7 @@ final class S3BucketClient implements BucketClient {
 
   @Override
   public void listOneObject(String prefix) {
-    var unused =
+    var _ =
         call(s3 -> s3.listObjectsV2(list -> list.bucket(store.bucket()).prefix(prefix).maxKeys(1)));
   }
 
@@ -178,8 +178,7 @@ final class S3BucketClient implements BucketClient {
 
   @Override
   public void delete(String key) {
-    var unused =
-        unlessMissing(s3 -> s3.deleteObject(object -> object.bucket(store.bucket()).key(key)));
+    var _ = unlessMissing(s3 -> s3.deleteObject(object -> object.bucket(store.bucket()).key(key)));
   }
 
   @Override
@@ -188,7 +187,7 @@ final class S3BucketClient implements BucketClient {
         call(s3 -> s3.listMultipartUploads(list -> list.bucket(store.bucket()).prefix(prefix)))
             .uploads()) {
       if (upload.key().startsWith(prefix)) {
-        var unused =
+        var _ =
             unlessMissing(s3 ->
                 s3.abortMultipartUpload(abort ->
                     abort.bucket(store.bucket()).key(upload.key()).uploadId(upload.uploadId())));
@@ -232,7 +231,7 @@ final class S3BucketClient implements BucketClient {
           return send(execution.httpRequest());
         }
 
-        /** Only the SDK's own timeouts abort, and none is set. */
+        // Only the SDK's own timeouts abort, and none is set.
         @Override
         public void abort() {}
       };

@@ -43,6 +43,7 @@ final class StoreTransport implements AutoCloseable {
   private static final Pattern LISTING_ELEMENT =
       Pattern.compile("<(List(Bucket|Versions|MultipartUploads)Result|EnumerationResults)\\b");
 
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared, and a copy would cost memory.
   record Answer(int status, Map<String, List<String>> headers, byte[] body) {}
 
   /** A network error, which the SDKs retry. Its message is for the user. */
