@@ -64,7 +64,7 @@ final class ArchiveValidator {
     if (zip.size() > MAX_ENTRIES) {
       throw rejection("has %d entries, more than %d".formatted(zip.size(), MAX_ENTRIES));
     }
-    for (String link : ZipDirectory.entriesThatAreNotFiles(path, zip)) {
+    for (String link : ZipDirectory.entriesThatAreNotFiles(path)) {
       throw rejection("contains \"%s\", which is a link or a special file".formatted(link));
     }
     for (Enumeration<? extends ZipEntry> all = zip.entries(); all.hasMoreElements(); ) {

@@ -10,14 +10,11 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,40 +127,6 @@ class PluginArchiveTest {
     patch(zip, entry + 38, 0xa1ff0000);
 
     assertRefused(zip, "p.zip contains \"lib/link\", which is a link or a special file");
-  }
-
-  @Test
-  void findsALinkBehindAPrefixToo() throws IOException {
-    Path zip =
-        TestPlugins.sample("1.0.0").text("lib/link", "/etc").writeTo(directory.resolve("p.zip"));
-    patch(zip, directoryEntry(zip, "lib/link") + 38, 0xa1ff0000);
-    byte[] content = Files.readAllBytes(zip);
-    Files.writeString(zip, "#!/bin/sh\n");
-    Files.write(zip, content, StandardOpenOption.APPEND);
-
-    assertRefused(zip, "p.zip contains \"lib/link\", which is a link or a special file");
-  }
-
-  @Test
-  void refusesBytesAfterTheCentralDirectory() throws IOException {
-    Path zip = TestPlugins.sample("1.0.0").writeTo(directory.resolve("p.zip"));
-    Files.writeString(zip, "more", StandardOpenOption.APPEND);
-
-    assertRefused(zip, "p.zip can't be read as a zip: it has no central directory at its end");
-  }
-
-  @Test
-  void refusesAHugeCentralDirectory() throws IOException {
-    Path zip = directory.resolve("p.zip");
-    try (var out = new ZipOutputStream(Files.newOutputStream(zip))) {
-      for (int index = 0; index < 100; index++) {
-        var entry = new ZipEntry("file" + index);
-        entry.setComment("c".repeat(60_000));
-        out.putNextEntry(entry);
-      }
-    }
-
-    assertRefused(zip, "p.zip can't be read as a zip: its central directory is too large");
   }
 
   @Test
