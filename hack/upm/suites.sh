@@ -84,7 +84,7 @@ declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellchec
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
 # The same for a suite's integration tests, and for single ones.
-declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover
+declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover [elasticsearch]=agent/mover
   [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [hub]="charts/upm crds hack/console hack/nodejs.sh $CLUSTER_INPUTS" [ApiFuzzIT]=hack/upm/test-servers.sh [OidcIT]=hack/upm/test-servers.sh
   [KeycloakIT]=hack/upm/test-servers.sh [HubJourneyIT]=examples/etcd-plugin [WorkflowApiIT]=docs/hub/workflows.md [HubCliIT]="upm-cli/src/main upm-cli/pom.xml"

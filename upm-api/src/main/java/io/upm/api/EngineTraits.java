@@ -32,7 +32,8 @@ public record EngineTraits(
     @JsonInclude(JsonInclude.Include.NON_NULL)
         @JsonPropertyDescription("Names that a DatabaseUser may have. Absent if any is allowed.")
         @Nullable NameRule userName,
-    @JsonPropertyDescription(
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription(
             "Capabilities by mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. The empty key is for a set without a mode.")
         Map<String, List<String>> capabilities) {
 

@@ -14,9 +14,6 @@ import org.apache.kafka.common.errors.ResourceNotFoundException;
  * may name a user only once.
  */
 public final class ScramUsers {
-  public static final String NAME = "[A-Za-z0-9_.@-]{1,253}";
-  public static final String NAME_REQUIREMENT = "letters, digits and any of _ . @ -";
-
   private static final int ITERATIONS = 4096;
 
   private static final List<ScramMechanism> MECHANISMS =

@@ -1,7 +1,6 @@
 package io.upm.plugin.kafka.config;
 
 import io.upm.plugin.kafka.KafkaEngine;
-import io.upm.plugin.kafka.client.ScramUsers;
 import io.upm.plugin.kit.ParameterTable;
 import io.upm.plugin.kit.config.ConfigCheck;
 import io.upm.plugin.kit.config.ConfigTemplates;
@@ -165,8 +164,7 @@ public final class KafkaSettings implements ConfigRenderer {
         .parameters(PARAMETERS, UnlistedBrokerSettings::check)
         .then(() -> checkSynonyms(listed(input)))
         .then(() -> checkAccess(input))
-        .require(
-            admin.matches(ScramUsers.NAME), "spec.env.ADM_USER", admin, ScramUsers.NAME_REQUIREMENT)
+        .require(admin.matches(USER_NAME), "spec.env.ADM_USER", admin, USER_NAME_REQUIREMENT)
         .require(
             !"".equals(input.parameters().get("log_cleanup_policy")),
             "spec.parameters.log_cleanup_policy",

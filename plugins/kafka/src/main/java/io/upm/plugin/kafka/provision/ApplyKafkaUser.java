@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.ScramUsers;
+import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.records.size.TypedSize;
 import io.upm.spi.Password;
@@ -36,7 +37,7 @@ public final class ApplyKafkaUser implements AgentAction<ApplyKafkaUser.Declared
   public record DeclaredClient(
       @JsonPropertyDescription("User name.")
           @NotNull
-          @Pattern(regexp = ScramUsers.NAME, message = ScramUsers.NAME_REQUIREMENT)
+          @Pattern(regexp = KafkaSettings.USER_NAME, message = KafkaSettings.USER_NAME_REQUIREMENT)
           String name,
       @JsonPropertyDescription("Key of the password in the Secret.") @NotBlank String passwordKey,
       @JsonPropertyDescription(

@@ -5,6 +5,7 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.ScramUsers;
+import io.upm.plugin.kafka.config.KafkaSettings;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
@@ -22,7 +23,7 @@ public final class DropKafkaUser implements AgentAction<DropKafkaUser.Parameters
   public record Parameters(
       @JsonPropertyDescription("User name.")
           @NotNull
-          @Pattern(regexp = ScramUsers.NAME, message = ScramUsers.NAME_REQUIREMENT)
+          @Pattern(regexp = KafkaSettings.USER_NAME, message = KafkaSettings.USER_NAME_REQUIREMENT)
           String name) {}
 
   @Override

@@ -149,7 +149,10 @@ class DatabaseBackupIT {
       assertOneMoment("shop_copy", engines);
       unit.stop();
       new MysqlRestore(InstantSource.system())
-          .run(new MysqlRestore.Parameters(full, null, null, "true", null), context());
+          .run(
+              new MysqlRestore.Parameters(
+                  full, null, null, "true", null, null, null, "memory-rows"),
+              context());
       unit.start();
       assertOneMoment("shop", List.of("InnoDB", "MyISAM", "CSV", "ARCHIVE"));
       assertThat(unit.value("SELECT COUNT(*) FROM shop.of_MEMORY")).isEqualTo("0");
