@@ -18,18 +18,18 @@
 
   <modules>
     <module>upm-spi</module>
-    <module>upm-records</module>
-    <module>upm-host</module>
-    <module>upm-testkit</module>
-    <module>upm-scenarios</module>
-    <module>upm-archetype</module>
+    <module>lib/records</module>
+    <module>lib/host</module>
+    <module>sdk/testkit</module>
+    <module>sdk/scenarios</module>
+    <module>sdk/archetype</module>
     <module>agent/protocol</module>
-    <module>upm-api</module>
-    <module>upm-view</module>
+    <module>lib/api</module>
+    <module>lib/operations</module>
     <!-- Takes longest: Maven begins with it while others are built beside it. -->
     <module>upm-runtime</module>
     <module>agent/instance-manager</module>
-    <module>plugins/kit</module>
+    <module>sdk/kit</module>
     <module>plugins/mysql</module>
     <module>plugins/mysql-router</module>
     <module>plugins/redis</module>
@@ -39,9 +39,9 @@
     <module>plugins/postgresql</module>
     <module>plugins/pgbouncer</module>
     <module>plugins/proxysql</module>
-    <module>upm-link</module>
-    <module>upm-hub</module>
-    <module>upm-cli</module>
+    <module>platform/link</module>
+    <module>platform/hub</module>
+    <module>platform/cli</module>
     <module>acceptance</module>
   </modules>
 
@@ -117,13 +117,13 @@
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-agent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-link</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-hub</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>io.upm</groupId><artifactId>upm-view</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.upm</groupId><artifactId>upm-operations</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.upm</groupId><artifactId>upm-runtime</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency>

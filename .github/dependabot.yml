@@ -16,7 +16,7 @@ updates:
         update-types: ["version-update:semver-major"]
 
   - package-ecosystem: npm
-    directory: /upm-hub/console
+    directory: /platform/hub/console
     schedule: {interval: weekly}
     groups:
       patches:

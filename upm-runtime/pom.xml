@@ -17,7 +17,7 @@
   <dependencies>
     <dependency><groupId>io.upm</groupId><artifactId>upm-api</artifactId></dependency>
     <dependency>
-      <groupId>io.upm</groupId><artifactId>upm-view</artifactId>
+      <groupId>io.upm</groupId><artifactId>upm-operations</artifactId>
       <!-- The runtime reads no bucket. Agents do that for it. -->
       <exclusions>
         <exclusion><groupId>software.amazon.awssdk</groupId><artifactId>*</artifactId></exclusion>

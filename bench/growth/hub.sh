@@ -26,7 +26,7 @@ metered_hub() (
   k create secret generic upm-hub-login --from-literal="sha256=$(printf %s "$token" | sha256sum | cut -d' ' -f1)" \
     --from-literal="expires=$(date --utc --date '15 minutes' +%FT%TZ)"
   UPM_HUB_PORT=18490 UPM_HUB_ADMIN_PORT=18491 UPM_HUB_DATA=$data UPM_NAMESPACE=$NAMESPACE "$JAVA_HOME/bin/java" -XX:MaxRAM=384m "${flags[@]}" \
-    -cp "$REPO/upm-hub/target/upm-hub.jar:$REPO/upm-hub/target/lib/*" io.upm.hub.HubMain >"$WORK/hub.log" 2>&1 &
+    -cp "$REPO/platform/hub/target/upm-hub.jar:$REPO/platform/hub/target/lib/*" io.upm.hub.HubMain >"$WORK/hub.log" 2>&1 &
   pid=$!
   trap 'kill "$pid"; wait "$pid" || true; grep -E "WARN|ERROR|OutOfMemory" "$WORK/hub.log" | head -n 5 || true' EXIT
   await 120 curl --fail --noproxy '*' http://127.0.0.1:18491/readyz

@@ -30,7 +30,7 @@ script() { "$NODEJS/node" "$REPO/bench/hub/$2" "$(api_server "$1")" "$(plane_sta
 
 prepare() {
   ((EUID == 0)) || die "root is needed: control plane, chroot"
-  [[ -e $REPO/upm-hub/target/upm-hub.jar ]] || die "UPM isn't built: ./upm build"
+  [[ -e $REPO/platform/hub/target/upm-hub.jar ]] || die "UPM isn't built: ./upm build"
   NODEJS=$("$REPO/hack/console" path)
   ARCHIVE=$("$REPO/images/build" hub)
   WORK=$(mktemp -d)

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { PROJECTS, apiServer, projectOf } from './api-server.mjs';
 
-const RECORDING = new URL('../../upm-hub/src/test/resources/recorded/shop/objects.jsonl', import.meta.url);
+const RECORDING = new URL('../../platform/hub/src/test/resources/recorded/shop/objects.jsonl', import.meta.url);
 const ORIGINAL = 'orders';
 const PARALLEL_REQUESTS = 8;
 

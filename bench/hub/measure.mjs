@@ -2,7 +2,7 @@
 // usage: measure.mjs API-SERVER PKI-FOLDER HUB SETS ROUNDS
 import { execSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { chromium } from '../../upm-hub/console/node_modules/playwright-core/index.mjs';
+import { chromium } from '../../platform/hub/console/node_modules/playwright-core/index.mjs';
 import { apiServer, projectOf, unitSetsIn } from './api-server.mjs';
 import { TIMEOUT_MS, report, signIn } from './hub-client.mjs';
 

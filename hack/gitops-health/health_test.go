@@ -15,7 +15,7 @@ var (
 
 // recordedObjects returns the objects of the hub's recorded cluster that have a rule, by "KIND/NAME".
 func recordedObjects(t *testing.T) map[string]object {
-	const folder = repository + "upm-hub/src/test/resources/recorded/"
+	const folder = repository + "platform/hub/src/test/resources/recorded/"
 	objects := map[string]object{}
 	for _, o := range readObjects(t, folder+"*/objects.jsonl") {
 		if argoScript(t, o) != "" {
@@ -157,7 +157,7 @@ func withChanges(base object, changes string) object {
 func TestLiveObjects(t *testing.T) {
 	file := *liveFile
 	if file == "" {
-		file = repository + "upm-hub/src/test/resources/recorded/shop/objects.jsonl"
+		file = repository + "platform/hub/src/test/resources/recorded/shop/objects.jsonl"
 	}
 	checked := 0
 	for _, o := range readObjects(t, file) {

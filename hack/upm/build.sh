@@ -5,7 +5,7 @@ JAVA_STAMP=$REPO/target/upm-built
 # The same of the tests, and where they find each module: a repository of this checkout's own, which shares all but UPM with the user's.
 TESTS_STAMP=$REPO/target/upm-tests-built
 REPOSITORY=$REPO/target/repository
-CLI_JAR=$REPO/upm-cli/target/upm-cli.jar
+CLI_JAR=$REPO/platform/cli/target/upm-cli.jar
 # All plugins in one folder, for "upm plan".
 PLUGIN_ZIPS=$REPO/target/plugins
 # What building and testing takes beside what hack/cluster needs.
@@ -46,7 +46,7 @@ sources_fingerprint() {
   (
     cd "$REPO" || exit
     find . "${NOT_SOURCES[@]}" -prune -o -type f \
-      \( -name pom.xml -o -path '*/src/*' -o -path './.mvn/*' -o -path './agent/*' -o -path './upm-hub/console/*' \) -print0 |
+      \( -name pom.xml -o -path '*/src/*' -o -path './.mvn/*' -o -path './agent/*' -o -path './platform/hub/console/*' \) -print0 |
       sort -z | xargs -0r sha256sum | sha256sum | cut -c1-32
   )
 }
@@ -64,7 +64,7 @@ java_is_built() {
 # include the hub, the console's build starts at once. If it fails, Maven's own call repeats it and shows why.
 maven_beside_console() {
   local console='' code=0
-  if grep -q '^upm-hub ' <<<"$1"; then
+  if grep -q '^platform/hub ' <<<"$1"; then
     "$REPO/hack/console" build &>/dev/null &
     console=$!
   fi
@@ -84,7 +84,7 @@ do_java() {
   # Taken before: what is edited meanwhile counts as changed.
   fingerprint=$(sources_fingerprint)
   rm -f "$JAVA_STAMP"
-  if ((!HUB)); then left_out+=(upm-link upm-hub) fingerprint+=" no-hub"; fi
+  if ((!HUB)); then left_out+=(platform/link platform/hub) fingerprint+=" no-hub"; fi
   # shellcheck disable=SC2046 # one word each
   due=$(restore_cached_modules $(modules | grep -vxFf <(printf '%s\n' "${left_out[@]}")))
   if [[ -n $due ]]; then
@@ -136,7 +136,7 @@ lend_artifacts() {
   share_repository
   install_parent
   # shellcheck disable=SC2046 # one word each
-  due=$(restore_cached_modules $({ needed_modules upm-scenarios; needed_modules plugins/kit; } | awk '!seen[$0]++'))
+  due=$(restore_cached_modules $({ needed_modules sdk/scenarios; needed_modules sdk/kit; } | awk '!seen[$0]++'))
   if [[ -n $due ]]; then
     note "compiling the libraries for plugins ..."
     forget_classes <<<"$due"

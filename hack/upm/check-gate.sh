@@ -58,7 +58,7 @@ describes_estimates() {
   suites "DURATIONS=$WORK/durations"'; read_catalogue; TARGETS=(kit link); read_costs; describe_cost kit link'
 }
 
-SHARED_BACKUP=plugins/kit/src/main/java/io/upm/plugin/kit/backup/Place.java
+SHARED_BACKUP=sdk/kit/src/main/java/io/upm/plugin/kit/backup/Place.java
 GATE_FOR_PAGE=$(gate_after docs/mysql/failover.md)
 GATE_FOR_BACKUP=$(gate_after "$SHARED_BACKUP" GATE_SECONDS=99999)
 GATE_FOR_REDIS=$(gate_after plugins/redis/src/main/java/io/upm/plugin/redis/replication/RedisDecide.java GATE_SECONDS=99999)
@@ -72,7 +72,7 @@ check "a change in a plugin runs its feature on that engine" says "runs alone/Re
 check "… and walks on it" says "runs nodes/RedisScenariosIT" echo "$GATE_FOR_REDIS"
 check "what doesn't fit is deferred" says "defers nodes/PostgresDisasterRecoveryIT" echo "$GATE_WITHOUT_TIME"
 check "… but never the core" says "runs nodes/CliIT" echo "$GATE_WITHOUT_TIME"
-check "a change in the console runs the browser tests" says "runs hub/ConsoleIT" gate_after upm-hub/console/package.json
+check "a change in the console runs the browser tests" says "runs hub/ConsoleIT" gate_after platform/hub/console/package.json
 check "a change in a script runs the scripts' checks" says "runs scripts" gate_after hack/upm/plan.sh
 check "the gate's walk doesn't count as a pass of the scenario suite" says "due: 1" \
   verdict nodes/RedisScenariosIT 'GATE=1; plan_targets ignore-cache; remember_result nodes/RedisScenariosIT passed 1; GATE=0'

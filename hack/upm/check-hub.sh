@@ -3,9 +3,9 @@
 # shellcheck disable=SC2016 # single quotes are for the shell that "suites" starts
 
 # A checkout with a console of one file, and an npm that reports its calls.
-mkdir -p "$WORK"/console/{hack,bin,upm-hub/console,upm-hub/src/main/resources}
+mkdir -p "$WORK"/console/{hack,bin,platform/hub/console,platform/hub/src/main/resources}
 cp "$HERE"/../{console,nodejs.sh} "$WORK/console/hack/"
-touch "$WORK"/console/upm-hub/console/{package.json,package-lock.json,openapi-ts.config.ts,page.ts,../src/main/resources/openapi.yaml}
+touch "$WORK"/console/platform/hub/console/{package.json,package-lock.json,openapi-ts.config.ts,page.ts,../src/main/resources/openapi.yaml}
 install /dev/stdin "$WORK/console/bin/npm" <<'SCRIPT'
 #!/bin/sh
 case "$1 $3" in
@@ -21,7 +21,7 @@ console() { PATH=$WORK/console/bin:$PATH UPM_CACHE=$WORK/console/cache "$WORK/co
 
 # npm_calls "CALL…" [FILE]: whether a build makes exactly these calls, after a change of the file.
 npm_calls() {
-  if (($# > 1)); then echo >>"$WORK/console/upm-hub/console/$2"; fi
+  if (($# > 1)); then echo >>"$WORK/console/platform/hub/console/$2"; fi
   diff <(console build "$WORK/console/copy" 2>&1 | sed -n 's/^npm //p' | xargs) <(echo "$1")
 }
 
@@ -51,11 +51,11 @@ steps_of_tests() {
 
 # Edits a module that only this test has, so that no cache has it.
 builds_hub_after_no_hub() {
-  echo "<!-- $RANDOM -->" >>"$TREE/upm-hub/pom.xml"
-  echo "<!-- $RANDOM -->" >>"$TREE/upm-cli/pom.xml"
+  echo "<!-- $RANDOM -->" >>"$TREE/platform/hub/pom.xml"
+  echo "<!-- $RANDOM -->" >>"$TREE/platform/cli/pom.xml"
   suites '
     HOME=$UPM_CACHE; install -D /dev/null "$CLI_JAR"; maven_beside_console() { echo "$*"; }
-    HUB=0; do_java | grep -F "!upm-hub"; java_is_built
+    HUB=0; do_java | grep -F "!platform/hub"; java_is_built
     HUB=1; if java_is_built; then die "the hub counts as built"; fi
     do_java | grep -F -- "--projects !acceptance package"; java_is_built
     HUB=0; java_is_built'
@@ -63,10 +63,10 @@ builds_hub_after_no_hub() {
 
 dependencies_are_no_sources() {
   suites '
-    before=$(sources_fingerprint; fingerprint_of upm-hub)
-    install -D /dev/null "$REPO/upm-hub/console/node_modules/a/src/a.js"; install -D /dev/null "$REPO/upm-hub/console/dist/a.js"
-    install -D /dev/null "$REPO/upm-hub/console/src/api/a.ts"
-    [[ $(sources_fingerprint; fingerprint_of upm-hub) == "$before" ]]'
+    before=$(sources_fingerprint; fingerprint_of platform/hub)
+    install -D /dev/null "$REPO/platform/hub/console/node_modules/a/src/a.js"; install -D /dev/null "$REPO/platform/hub/console/dist/a.js"
+    install -D /dev/null "$REPO/platform/hub/console/src/api/a.ts"
+    [[ $(sources_fingerprint; fingerprint_of platform/hub) == "$before" ]]'
 }
 
 # values_with ANSWER: the hub's values in a cluster whose storage classes have this default, and that has no PVC.
@@ -111,9 +111,9 @@ check "… unless they need it" says " load_hub " steps_of_tests HubJourneyIT
 check "the console's browser tests get a browser" says " browser " steps_of_tests ConsoleIT
 check "… also those of the tickets" says " browser " steps_of_tests ConsoleTicketsIT
 check "… and the hub's unit tests don't" not_says " browser " steps_of_tests HubApiIT
-check "a change in the console runs its browser tests" chooses upm-hub/console/package.json hub/ConsoleIT
-check "… and the journey on nodes" says /HubJourneyIT chosen_by upm-hub/console/package.json
-check "… but no other test on nodes" chooses_not upm-hub/console/package.json nodes/RedisSmokeIT
+check "a change in the console runs its browser tests" chooses platform/hub/console/package.json hub/ConsoleIT
+check "… and the journey on nodes" says /HubJourneyIT chosen_by platform/hub/console/package.json
+check "… but no other test on nodes" chooses_not platform/hub/console/package.json nodes/RedisSmokeIT
 check "a change in the hub's roles runs the API's tests" chooses charts/upm/templates/hub-roles.yaml hub/HubApiIT
 check "a test with two clusters gets the second one" says " join " steps_of_tests TwoClustersIT
 check "… and other tests of the hub don't" not_says second steps_of_tests HubJourneyIT

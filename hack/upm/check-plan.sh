@@ -156,9 +156,9 @@ for engine in mysql redis zookeeper kafka postgresql; do
   check "a change in the $engine plugin runs its tests on servers and nodes, and no other engine's" changes_one_engine "$engine"
 done
 check "a change in MySQL Router's plugin runs its test on nodes" chooses plugins/mysql-router/pom.xml nodes/InnodbClusterIT
-check "a change in a module that a plugin uses runs that plugin's tests" chooses plugins/kit/pom.xml redis/ServerIT
+check "a change in a module that a plugin uses runs that plugin's tests" chooses sdk/kit/pom.xml redis/ServerIT
 check "… also through another module" chooses upm-spi/pom.xml redis/ServerIT
-check "… but a change in that module's tests doesn't" chooses_not upm-testkit/src/test/java/io/upm/testkit/DataSafetyTest.java redis/ServerIT
+check "… but a change in that module's tests doesn't" chooses_not sdk/testkit/src/test/java/io/upm/testkit/DataSafetyTest.java redis/ServerIT
 check "a change in the runtime's test fixtures runs the tool's tests" \
   chooses upm-runtime/src/test/java/io/upm/runtime/testing/TestCluster.java cli/PluginCommandsIT
 check "a change in an engine's image runs its tests" chooses images/redis/build.sh redis/ServerIT

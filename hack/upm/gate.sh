@@ -13,12 +13,12 @@ GATE_OPTIONS=(-Dupm.scenarios=13b -Dupm.failover.partitionOnly=true)
 FEATURE_PRIORITY=(failover backup console scripts provisioning rollout plugins cli hub)
 # A source file or a target has the first of these features whose pattern matches it. The rest is "rollout", the life of Pods and their settings.
 FEATURE_MATCHING=(console scripts hub backup failover provisioning plugins cli)
-declare -A FEATURE_SOURCES=([console]='^upm-hub/console/|/openapi\.yaml$' [scripts]='^(upm$|hack/|images/)'
-  [hub]='^upm-(hub|link)/|/(hub|hubclient|ticket|cli/cluster)/|/(hub|link)[^/]*\.yaml$'
+declare -A FEATURE_SOURCES=([console]='^platform/hub/console/|/openapi\.yaml$' [scripts]='^(upm$|hack/|images/)'
+  [hub]='^platform/(hub|link)/|/(hub|hubclient|ticket|cli/cluster)/|/(hub|link)[^/]*\.yaml$'
   [backup]='/(backup|recovery|archive|standby|binlog|clone|importing|store|mover|call|action)/'
   [failover]='/(topology|replication|quorum|lease|cluster|sentinel|group|supervise|proxy|sync)/'
-  [provisioning]='/(provision|account|connection|pki|project)/' [plugins]='^upm-(host|testkit|archetype)/|/(runtime|agent|cli|view)/(plugin|author)/'
-  [cli]='^upm-(cli|view)/')
+  [provisioning]='/(provision|account|connection|pki|project)/' [plugins]='^(lib/host|sdk/testkit|sdk/archetype)/|/(runtime|agent|cli|operations)/(plugin|author)/'
+  [cli]='^(platform/cli|lib/operations)/')
 declare -A FEATURE_TESTS=([console]='/Console' [scripts]='^scripts$' [hub]='^hub/|/Hub|TwoClusters'
   [backup]='Backup|RemoteStandby|Restore|Recovery|PointInTime|Snapshot|Archive|Binlog|Clone|Import|Mover|Calls|Action'
   [failover]='OnlyReplica|Fault|Failover|Replicat|Topology|Election|Crashed|Promotion|Lost|Sentinel|Cluster|Ensemble|Withdrawn|Standby|Source|CutLog|DataLoss'
@@ -41,7 +41,7 @@ feature_of() {
 changed_features() {
   local file engine
   while read -r file; do
-    if [[ $file == *.md || $file == */src/test/* || $file =~ ^(bench|docs|upm-scenarios)/ ]]; then continue; fi
+    if [[ $file == *.md || $file == */src/test/* || $file =~ ^(bench|docs|sdk/scenarios)/ ]]; then continue; fi
     engine=$(engine_of_file "$file")
     echo "$engine:$(feature_of FEATURE_SOURCES "$file")"
     if [[ $engine == any ]]; then echo "$REFERENCE_ENGINE:$(feature_of FEATURE_SOURCES "$file")"; fi

@@ -3,7 +3,7 @@
 
 RELEASE_PACKAGES=(jq skopeo)
 # What authors of plugins build against, and what that needs.
-PUBLISHED=(upm-spi upm-records upm-host upm-testkit upm-scenarios plugins/kit upm-archetype)
+PUBLISHED=(upm-spi lib/records lib/host sdk/testkit sdk/scenarios sdk/kit sdk/archetype)
 SOURCE_PLUGIN=org.apache.maven.plugins:maven-source-plugin:3.4.0
 JAVADOC_PLUGIN=org.apache.maven.plugins:maven-javadoc-plugin:3.12.0
 SBOM_PLUGIN=org.cyclonedx:cyclonedx-maven-plugin:2.9.3
@@ -112,7 +112,7 @@ console_sbom() (
   nodejs=$("$REPO/hack/console" path)
   PATH=$nodejs:$PATH
   mkdir -p "$work"
-  cp "$REPO"/upm-hub/console/package{,-lock}.json "$work/"
+  cp "$REPO"/platform/hub/console/package{,-lock}.json "$work/"
   cd "$work" && npm version --no-git-tag-version "$1" >/dev/null && npm sbom --package-lock-only --omit=dev --sbom-format=cyclonedx
 )
 
@@ -202,8 +202,8 @@ oci_archive() {
 release_pages() {
   cp -r "$REPO"/{docs,examples,LICENSE,CHANGELOG.md,SECURITY.md} "$OUT/"
   # What the manual links to.
-  (cd "$REPO" && cp --parents README.md upm-testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml \
-    upm-hub/src/main/resources/openapi.yaml "$OUT/")
+  (cd "$REPO" && cp --parents README.md sdk/testkit/README.md charts/upm/templates/{rbac,hub-roles}.yaml \
+    platform/hub/src/main/resources/openapi.yaml "$OUT/")
   find "$OUT/examples" -name target -prune -exec rm -r {} +
   sed "s/@VERSION@/$(project_version)/g" "$REPO/hack/upm/release/INSTALL.md" >"$OUT/INSTALL.md"
 }

@@ -57,7 +57,7 @@ declare_tests() {
   suite scenarios java "scenario suite"
   suite kit java "plugins' kit"
   suite api java "API types and CRDs"
-  suite view java "status and operations"
+  suite operations java "status and operations"
   suite link java "link"
   suite acceptance java "architecture and docs"
   if has_only_quick agent; then suite agent "$for_agent" "agent"; fi

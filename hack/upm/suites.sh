@@ -16,16 +16,16 @@
 
 # "nodes" are acceptance's tests on nodes that run side by side. "alone" are those that break nodes, swap plugins or measure times.
 SUITES=(scripts lint pages chart gitops cluster images spi records host testkit scenarios kit agent mysql mysql-router redis zookeeper kafka postgresql
-  elasticsearch pgbouncer proxysql api view runtime cli link hub console acceptance authors musl release nodes alone ipv6 demo readme dockerfile upgrade)
+  elasticsearch pgbouncer proxysql api operations runtime cli link hub console acceptance authors musl release nodes alone ipv6 demo readme dockerfile upgrade)
 # Suites without classes that are in the second tier.
 SLOW_SUITES=(scripts gitops cluster musl release demo readme dockerfile upgrade)
 ENGINES=(mysql mysql-router redis zookeeper kafka postgresql elasticsearch pgbouncer proxysql)
 
-declare -A JAVA_FOLDER=([spi]=upm-spi [host]=upm-host [testkit]=upm-testkit [scenarios]=upm-scenarios [kit]=plugins/kit
+declare -A JAVA_FOLDER=([spi]=upm-spi [host]=lib/host [testkit]=sdk/testkit [scenarios]=sdk/scenarios [kit]=sdk/kit
   [agent]=agent/instance-manager [mysql]=plugins/mysql [mysql-router]=plugins/mysql-router [redis]=plugins/redis
   [zookeeper]=plugins/zookeeper [kafka]=plugins/kafka [postgresql]=plugins/postgresql [elasticsearch]=plugins/elasticsearch
-  [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [api]=upm-api [view]=upm-view [runtime]=upm-runtime [cli]=upm-cli
-  [records]=upm-records [link]=upm-link [hub]=upm-hub [acceptance]=acceptance)
+  [pgbouncer]=plugins/pgbouncer [proxysql]=plugins/proxysql [api]=lib/api [operations]=lib/operations [runtime]=upm-runtime [cli]=platform/cli
+  [records]=lib/records [link]=platform/link [hub]=platform/hub [acceptance]=acceptance)
 
 # Folders with programs in Go.
 declare -A GO_FOLDERS=([agent]="agent/launcher agent/mover" [images]="images/agent/install images/libc" [gitops]=hack/gitops-health)
@@ -51,11 +51,11 @@ INSTALLED_INPUTS="$IMAGE_INPUTS $CLUSTER_INPUTS agent/instance-manager/jvm.flags
 ACCEPTANCE_SOURCES=acceptance/src/test/java/io/upm/acceptance
 NODE_TEST_INPUTS="acceptance/pom.xml acceptance/src/test/resources $ACCEPTANCE_SOURCES/node/support $ACCEPTANCE_SOURCES/author/Local*.java
   $ACCEPTANCE_SOURCES/docs/Pages.java $ACCEPTANCE_SOURCES/docs/PageCommands.java $ACCEPTANCE_SOURCES/docs/NamedMetrics.java"
-INSTALLED_MODULES="upm-runtime upm-cli agent/instance-manager plugins/kit"
+INSTALLED_MODULES="upm-runtime platform/cli agent/instance-manager sdk/kit"
 # What the hub on a node adds to those.
-HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh hack/upm/second-cluster.sh upm-hub/console"
+HUB_INPUTS="images/hub hack/console hack/nodejs.sh hack/upm/hub.sh hack/upm/second-cluster.sh platform/hub/console"
 # The test fixtures that the command line tool's tests borrow from other modules.
-CLI_FIXTURES="upm-api/src/test upm-view/src/test upm-runtime/src/test"
+CLI_FIXTURES="lib/api/src/test lib/operations/src/test upm-runtime/src/test"
 # What each release has written.
 RELEASED_FIXTURES='acceptance/released/[0-9]*'
 
@@ -68,27 +68,27 @@ declare -A SUITE_INPUTS=([scripts]=:code [lint]="upm mvnw .ci .github .shellchec
   [zookeeper]=docs/reference/zookeeper.md [kafka]=docs/reference/kafka.md [postgresql]=docs/reference/postgresql.md
   [elasticsearch]="docs/reference/elasticsearch.md docs/reference/kibana.md"
   [pgbouncer]=docs/reference/pgbouncer.md [proxysql]=docs/reference/proxysql.md
-  [api]="crds plugins/*/crds $RELEASED_FIXTURES" [view]="upm-api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=upm-api/src/test
+  [api]="crds plugins/*/crds $RELEASED_FIXTURES" [operations]="lib/api/src/test upm-runtime/src/main/java/io/upm/runtime" [runtime]=lib/api/src/test
   [cli]="$CLI_FIXTURES docs/reference/cli.md" [hub]="docs/hub/workflows.md $RELEASED_FIXTURES" [acceptance]=.
-  [console]="upm-hub/console upm-hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
-  [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly upm-testkit/src/main
-    upm-scenarios/pom.xml upm-scenarios/src/main examples/memcached-plugin hack/upm/check-assembly.sh images/podman-setup
+  [console]="platform/hub/console platform/hub/src/main/resources/openapi.yaml hack/console hack/nodejs.sh"
+  [release]="$INSTALLED_INPUTS LICENSE examples/demo.yaml plugins/*/pom.xml plugins/*/src/main/assembly sdk/testkit/src/main
+    sdk/scenarios/pom.xml sdk/scenarios/src/main examples/memcached-plugin hack/upm/check-assembly.sh images/podman-setup
     .github/osv-scanner.toml
     hack/upm/check-publishing hack/upm/check-supply-chain.sh hack/upm/publish-release hack/upm/scan-release hack/upm/third-party
     hack/package-cli hack/upm/build.sh hack/upm/check-release hack/upm/release hack/upm/release.sh hack/upm/release/INSTALL.md"
   [readme]="$INSTALLED_INPUTS README.md examples/demo.yaml examples/redis-cluster.yaml images hack/upm"
   [dockerfile]="$INSTALLED_INPUTS Dockerfile .dockerignore mvnw pom.xml images/hub images/lay-out hack/package-cli hack/upm/check-dockerfile"
   [upgrade]="$INSTALLED_INPUTS hack/upm/check-upgrade hack/upm/check-upgrade-defaults.sh hack/upm/installed-release.sh hack/upm/previous-release"
-  [gitops]="examples/gitops hack/gitops-health hack/go.sh crds upm-hub/src/test/resources/recorded"
+  [gitops]="examples/gitops hack/gitops-health hack/go.sh crds platform/hub/src/test/resources/recorded"
   [musl]="$INSTALLED_INPUTS images/musl hack/upm/checks.sh"
   [demo]="$INSTALLED_INPUTS kubectl-upm examples/demo.yaml hack/upm/build.sh hack/upm/check-demo hack/upm/demo.sh hack/upm/up.sh")
 
 # The same for a suite's integration tests, and for single ones.
 declare -A CLASS_INPUTS=([agent]="agent/launcher agent/mover" [mysql]=agent/mover [postgresql]=agent/mover [elasticsearch]=agent/mover
-  [runtime]="crds upm-api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
+  [runtime]="crds lib/api/src/test $CLUSTER_INPUTS" [cli]="crds $CLI_FIXTURES $CLUSTER_INPUTS"
   [hub]="charts/upm crds hack/console hack/nodejs.sh $CLUSTER_INPUTS" [ApiFuzzIT]=hack/upm/test-servers.sh [OidcIT]=hack/upm/test-servers.sh
-  [KeycloakIT]=hack/upm/test-servers.sh [HubJourneyIT]=examples/etcd-plugin [WorkflowApiIT]=docs/hub/workflows.md [HubCliIT]="upm-cli/src/main upm-cli/pom.xml"
-  [ToolLauncherIT]="hack/package-cli hack/upm/release" [SameWritesIT]="upm-cli/src/main upm-cli/pom.xml"
+  [KeycloakIT]=hack/upm/test-servers.sh [HubJourneyIT]=examples/etcd-plugin [WorkflowApiIT]=docs/hub/workflows.md [HubCliIT]="platform/cli/src/main platform/cli/pom.xml"
+  [ToolLauncherIT]="hack/package-cli hack/upm/release" [SameWritesIT]="platform/cli/src/main platform/cli/pom.xml"
   [ipv6]=hack/upm/ipv6.sh [authors]="$ACCEPTANCE_SOURCES/author examples/etcd-plugin examples/replicas-plugin"
   [PagesIT]=":pages plugins/*/crds plugins/*/src/main" [NewPluginIT]=docs/plugins/authors.md [EtcdExampleIT]=examples/etcd-plugin
   [PostgresDisasterRecoveryIT]="docs/operate/disaster-recovery.md examples/unpack-backup.py"
@@ -224,13 +224,13 @@ collect_inputs() {
   case $suite in
     nodes | alone | ipv6)
       INPUTS+=" $INSTALLED_INPUTS $NODE_TEST_INPUTS ${CLASS_FILE[$class]%/*}"
-      add_module_sources "$INSTALLED_MODULES upm-testkit"
-      if has_tag "$class" scenarios; then add_module_sources upm-scenarios; fi
+      add_module_sources "$INSTALLED_MODULES sdk/testkit"
+      if has_tag "$class" scenarios; then add_module_sources sdk/scenarios; fi
       for tag in "${ENGINES[@]}"; do
         if has_tag "$class" "$tag"; then add_engine_inputs "$tag"; fi
       done
       ;;
-    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "upm-cli upm-scenarios plugins/kit" ;;
+    authors) INPUTS+=" acceptance/pom.xml"; add_module_sources "platform/cli sdk/scenarios sdk/kit" ;;
     musl) add_module_sources agent/instance-manager ;;
     release | readme) add_module_sources "$INSTALLED_MODULES" ;;
     upgrade) add_module_sources "$INSTALLED_MODULES"; for tag in "${ENGINES[@]}"; do add_engine_inputs "$tag"; done ;;
@@ -238,7 +238,7 @@ collect_inputs() {
     *) if [[ -n ${JAVA_FOLDER[$suite]:-} ]]; then INPUTS+=" ${JAVA_FOLDER[$suite]}"; add_module_sources "${JAVA_FOLDER[$suite]}"; fi ;;
   esac
   if needs_client_tools "$1"; then INPUTS+=" hack/client-tools"; fi
-  if needs_hub "$1"; then INPUTS+=" $HUB_INPUTS"; add_module_sources upm-hub; fi
+  if needs_hub "$1"; then INPUTS+=" $HUB_INPUTS"; add_module_sources platform/hub; fi
   if runs_in_containers "$1"; then INPUTS+=" $IMAGE_INPUTS images/podman-setup images/$suite"; fi
 }
 

@@ -138,7 +138,7 @@ do_previous_releases() {
 
 # Every statement must work on both stores, so the hub's unit tests run a second time. A failure counts for HubMysqlIT.
 hub_unit_tests_on_mysql() {
-  test_maven --projects upm-hub "-Dupm.reports=$LOGS/reports/hub-on-mysql" -DtempDir=surefire-hub -Dupm.hub.store=mysql surefire:test 2>&1 |
+  test_maven --projects platform/hub "-Dupm.reports=$LOGS/reports/hub-on-mysql" -DtempDir=surefire-hub -Dupm.hub.store=mysql surefire:test 2>&1 |
     tee "$LOGS/hub-on-mysql.maven" || true
   grep -qE 'Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: [0-9]+$' "$LOGS/hub-on-mysql.maven" ||
     count_failure hub/HubMysqlIT "the hub's unit tests fail on MySQL, see $LOGS/hub-on-mysql.maven"

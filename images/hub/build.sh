@@ -10,7 +10,7 @@ LINK_JARS=(upm-link-\* upm-api-\* upm-records-\* upm-hub jackson-\* kubernetes-c
 
 # take_hub FOLDER: copies what goes into the image.
 take_hub() {
-  local taken=$1 target=$REPO/upm-hub/target
+  local taken=$1 target=$REPO/platform/hub/target
   need unzip zip
   need_built "$target/upm-hub.jar" "$target/lib"
   rm -rf "$taken"

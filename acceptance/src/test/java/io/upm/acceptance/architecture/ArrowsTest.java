@@ -63,7 +63,7 @@ class ArrowsTest {
             "org.pf4j..",
             "io.upm.host..",
             "io.upm.api..",
-            "io.upm.view..",
+            "io.upm.operations..",
             "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.agent..",
@@ -83,7 +83,7 @@ class ArrowsTest {
             "io.javaoperatorsdk..",
             "io.grpc..",
             "io.upm.api..",
-            "io.upm.view..",
+            "io.upm.operations..",
             "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.agent..",
@@ -123,7 +123,7 @@ class ArrowsTest {
         .resideInAnyPackage(
             "io.upm.plugin..",
             "io.upm.api..",
-            "io.upm.view..",
+            "io.upm.operations..",
             "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.testkit..",
@@ -141,7 +141,7 @@ class ArrowsTest {
         .dependOnClassesThat()
         .resideInAnyPackage(
             "io.upm.api..",
-            "io.upm.view..",
+            "io.upm.operations..",
             "io.upm.cli..",
             "io.upm.runtime..",
             "io.upm.agent..",
@@ -171,11 +171,11 @@ class ArrowsTest {
   void viewNeedsOnlyTheApiAndTheKubernetesClient() {
     classes()
         .that()
-        .resideInAPackage("io.upm.view..")
+        .resideInAPackage("io.upm.operations..")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            "io.upm.view..",
+            "io.upm.operations..",
             "io.upm.api..",
             "io.upm.records..",
             "io.upm.spi",
@@ -250,7 +250,7 @@ class ArrowsTest {
 
   /** Each package is its own slice, including a module's root package and nested packages. */
   @ParameterizedTest
-  @ValueSource(strings = {"io.upm.view..", "io.upm.runtime..", "io.upm.cli.."})
+  @ValueSource(strings = {"io.upm.operations..", "io.upm.runtime..", "io.upm.cli.."})
   void packagesAreFreeOfCycles(String module) {
     slices()
         .matching("io.upm.(**)")

@@ -25,9 +25,6 @@ class EngineTagsTest {
   private static final Path TESTS =
       Path.of("src", "test", "java", "io", "upm", "acceptance", "node");
 
-  /** The folders of {@code plugins} that hold no plugin. */
-  private static final Set<String> LIBRARIES = Set.of("kit");
-
   /** The plugins that only work with another plugin's engine, and that engine. */
   private static final Map<String, String> ADD_ONS =
       Map.of("mysql-router", "mysql", "proxysql", "mysql", "pgbouncer", "postgresql");
@@ -122,7 +119,6 @@ class EngineTagsTest {
     try (var folders = Files.newDirectoryStream(plugins, Files::isDirectory)) {
       folders.forEach(folder -> PLUGINS.add(String.valueOf(folder.getFileName())));
     }
-    PLUGINS.removeAll(LIBRARIES);
     try (var files = Files.walk(TESTS)) {
       for (Path file : files.filter(path -> path.toString().endsWith("IT.java")).toList()) {
         NODE_TESTS.add(NodeTest.parse(String.valueOf(file.getFileName()), Files.readString(file)));

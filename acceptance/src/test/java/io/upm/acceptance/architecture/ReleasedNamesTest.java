@@ -25,7 +25,7 @@ class ReleasedNamesTest {
 
   @Test
   void theTestKitKeepsItsPublicApi() throws IOException {
-    Set<String> api = CompiledNames.read(REPOSITORY, List.of("upm-testkit")).publicApi();
+    Set<String> api = CompiledNames.read(REPOSITORY, List.of("sdk/testkit")).publicApi();
 
     assertThat(lines(RELEASED.resolve("kits.api")))
         .filteredOn(line -> !api.contains(line))

@@ -26,15 +26,15 @@ public final class LocalRepository {
           "upm-spi",
           "upm-spi",
           "upm-host",
-          "upm-host",
+          "lib/host",
           "upm-testkit",
-          "upm-testkit",
+          "sdk/testkit",
           "upm-scenarios",
-          "upm-scenarios",
+          "sdk/scenarios",
           "upm-records",
-          "upm-records",
+          "lib/records",
           "upm-plugin-kit",
-          "plugins/kit");
+          "sdk/kit");
 
   private LocalRepository() {}
 

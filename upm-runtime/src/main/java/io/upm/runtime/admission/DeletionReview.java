@@ -2,11 +2,11 @@ package io.upm.runtime.admission;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
+import io.upm.operations.ViewException;
+import io.upm.operations.operation.UndrainedSet;
+import io.upm.operations.status.ClusterReader;
 import io.upm.runtime.engine.SetRef;
 import io.upm.spi.Problem;
-import io.upm.view.ViewException;
-import io.upm.view.operation.UndrainedSet;
-import io.upm.view.status.ClusterReader;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.upm.runtime.admission;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.operations.plan.Redaction;
 import io.upm.spi.Problem;
-import io.upm.view.plan.Redaction;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -5,7 +5,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.Names;
-import io.upm.view.backup.Retention;
+import io.upm.operations.backup.Retention;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupScheduleStatus;
 import io.upm.api.BackupStatus;
-import io.upm.view.backup.Retention;
+import io.upm.operations.backup.Retention;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

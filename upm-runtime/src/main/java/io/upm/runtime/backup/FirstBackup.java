@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.Names;
-import io.upm.view.backup.Retention;
+import io.upm.operations.backup.Retention;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -4,7 +4,7 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.Unit;
-import io.upm.view.Fields;
+import io.upm.operations.Fields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

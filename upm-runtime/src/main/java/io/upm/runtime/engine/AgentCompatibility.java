@@ -1,7 +1,7 @@
 package io.upm.runtime.engine;
 
 import io.upm.host.archive.PluginArchive;
-import io.upm.view.ReleaseFloor;
+import io.upm.operations.ReleaseFloor;
 import java.util.Optional;
 
 /** Decides whether an agent can run a plugin. Has no side effects. */

@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupStore;
-import io.upm.view.coverage.SetCoverage;
+import io.upm.operations.coverage.SetCoverage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

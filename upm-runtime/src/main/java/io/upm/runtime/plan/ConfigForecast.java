@@ -2,11 +2,11 @@ package io.upm.runtime.plan;
 
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.document.InstanceDocuments;
+import io.upm.operations.plan.Redaction;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.instance.Instance;
-import io.upm.view.plan.Redaction;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.upm.runtime.preflight;
 
-import static io.upm.view.ReleaseFloor.VERSION;
+import static io.upm.operations.ReleaseFloor.VERSION;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -9,10 +9,10 @@ import io.upm.api.Conditions;
 import io.upm.api.EngineContainer;
 import io.upm.api.Unit;
 import io.upm.api.UnitStatus;
+import io.upm.operations.Fields;
+import io.upm.operations.ReleaseFloor;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
-import io.upm.view.Fields;
-import io.upm.view.ReleaseFloor;
 import java.util.List;
 import java.util.Optional;
 

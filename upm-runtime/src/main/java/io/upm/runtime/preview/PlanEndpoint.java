@@ -12,7 +12,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.view.plan.PlanView;
+import io.upm.operations.plan.PlanView;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -7,9 +7,9 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
+import io.upm.operations.identity.OwnerCandidates;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.UpdateFilters;
-import io.upm.view.identity.OwnerCandidates;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

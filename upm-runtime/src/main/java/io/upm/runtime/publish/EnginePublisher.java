@@ -2,9 +2,9 @@ package io.upm.runtime.publish;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.host.archive.PluginKey;
+import io.upm.operations.planner.KnownEngine;
 import io.upm.runtime.engine.LoadedVersion;
 import io.upm.runtime.engine.PluginDirectory;
-import io.upm.view.planner.KnownEngine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

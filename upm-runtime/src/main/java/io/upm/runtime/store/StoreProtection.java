@@ -12,7 +12,7 @@ import io.upm.api.BackupStatus;
 import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Conditions.DesiredCondition;
-import io.upm.view.backup.EncryptionKeyIds;
+import io.upm.operations.backup.EncryptionKeyIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

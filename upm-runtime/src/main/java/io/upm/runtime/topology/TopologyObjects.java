@@ -2,10 +2,10 @@ package io.upm.runtime.topology;
 
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.upm.api.ServiceSpec;
+import io.upm.operations.operation.BlockedCommits;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.spi.Problem;
 import io.upm.spi.topology.SetView;
-import io.upm.view.operation.BlockedCommits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

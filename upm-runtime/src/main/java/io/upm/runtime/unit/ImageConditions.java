@@ -1,10 +1,10 @@
 package io.upm.runtime.unit;
 
 import io.upm.api.Names;
+import io.upm.operations.unit.EngineReport;
 import io.upm.runtime.agent.ContainerFindings;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.Health;
-import io.upm.view.unit.EngineReport;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

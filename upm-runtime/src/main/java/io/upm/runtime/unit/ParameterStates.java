@@ -1,7 +1,7 @@
 package io.upm.runtime.unit;
 
+import io.upm.operations.plan.Redaction;
 import io.upm.runtime.agent.AgentView;
-import io.upm.view.plan.Redaction;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.upm.runtime.validation;
 
 import io.upm.api.StandbyOfSpec;
+import io.upm.operations.status.UnitSetRole;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
 import io.upm.records.time.TypedDuration;
-import io.upm.view.status.UnitSetRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Backup;
 import io.upm.api.Names;
+import io.upm.operations.catalog.DataOrigin.RestoredFrom;
 import io.upm.runtime.engine.SetRef;
-import io.upm.view.catalog.DataOrigin.RestoredFrom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.upm.api.BackupStore;
-import io.upm.view.coverage.Coverage;
-import io.upm.view.coverage.SetCoverage;
+import io.upm.operations.coverage.Coverage;
+import io.upm.operations.coverage.SetCoverage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -3,13 +3,13 @@ package io.upm.runtime.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.TestManifests;
+import io.upm.operations.plan.PlanView.FieldChange;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.runtime.unit.UnitViews;
 import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.config.ParameterType;
-import io.upm.view.plan.PlanView.FieldChange;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;

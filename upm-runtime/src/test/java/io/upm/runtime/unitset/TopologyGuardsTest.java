@@ -3,9 +3,9 @@ package io.upm.runtime.unitset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Conditions;
+import io.upm.operations.operation.BlockedCommits;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
-import io.upm.view.operation.BlockedCommits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

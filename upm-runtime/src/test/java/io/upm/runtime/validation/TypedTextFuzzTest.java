@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.upm.operations.plan.Redaction;
 import io.upm.records.log.LogLiterals;
 import io.upm.records.log.QuotedErrors;
 import io.upm.records.size.TypedSize;
@@ -14,7 +15,6 @@ import io.upm.spi.config.Parameter;
 import io.upm.spi.config.ParameterType;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.testkit.fuzz.Fuzzer;
-import io.upm.view.plan.Redaction;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

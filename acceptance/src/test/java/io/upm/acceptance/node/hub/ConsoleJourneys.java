@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Runs the journeys of {@code upm-hub/console/journeys} in a browser, against the hub on the nodes.
+ * Runs the journeys of {@code platform/hub/console/journeys} in a browser, against the hub on the
+ * nodes.
  */
 final class ConsoleJourneys implements AutoCloseable {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

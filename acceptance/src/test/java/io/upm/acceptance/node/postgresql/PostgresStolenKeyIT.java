@@ -6,7 +6,7 @@ import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.GrowthScenario;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Tool;
-import io.upm.view.bucket.BucketReader;
+import io.upm.operations.bucket.BucketReader;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;

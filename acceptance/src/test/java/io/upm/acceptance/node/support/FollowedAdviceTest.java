@@ -79,10 +79,10 @@ class FollowedAdviceTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "io.upm.view.advice.HintSelector",
-        "io.upm.view.advice.ProblemFinder",
-        "io.upm.view.advice.RootCauseFilter",
-        "io.upm.view.status.StatusAssembly",
+        "io.upm.operations.advice.HintSelector",
+        "io.upm.operations.advice.ProblemFinder",
+        "io.upm.operations.advice.RootCauseFilter",
+        "io.upm.operations.status.StatusAssembly",
         "io.upm.cli.text.StatusText"
       })
   void classesThatSelectHintsContainNoCommands(Class<?> selector) throws IOException {

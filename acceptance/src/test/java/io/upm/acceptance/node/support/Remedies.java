@@ -25,7 +25,7 @@ final class Remedies {
 
   private static Map<String, Pattern> read() {
     try {
-      Class<?> type = Class.forName("io.upm.view.advice.Hint");
+      Class<?> type = Class.forName("io.upm.operations.advice.Hint");
       var advice = type.getDeclaredField("advice");
       advice.setAccessible(true);
       var all = new LinkedHashMap<String, Pattern>();

@@ -1,0 +1,59 @@
+package io.upm.operations.planner;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.upm.api.EngineSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.UnitSet;
+import io.upm.operations.ViewException;
+import io.upm.operations.backup.AccidentSearch;
+import io.upm.operations.backup.PrimaryCall;
+import io.upm.spi.action.RecoveryActions;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Plans the call that writes a named restore point into a set's log. */
+public final class RestorePoint {
+  /** A point that came later than its caller assumes could be after the migration. */
+  private static final PrimaryCall CREATE =
+      new PrimaryCall(
+          RecoveryActions.CREATE_RESTORE_POINT,
+          "restore-point",
+          Duration.ofMinutes(1),
+          /* retries= */ 1);
+
+  private RestorePoint() {}
+
+  /**
+   * Returns a plan with one write, which creates the GrpcCall.
+   *
+   * @throws ViewException if the name is not allowed, or nothing could be recovered to the point
+   */
+  public static OperationPlan plan(
+      NamespaceReader cluster, UnitSet set, Optional<EngineSpec> engine, String name) {
+    if (!name.matches(RecoveryActions.RESTORE_POINT_NAME)) {
+      throw new ViewException(
+          ViewException.Kind.INVALID,
+          "The name \"%s\" is not allowed: use %s."
+              .formatted(name, RecoveryActions.RESTORE_POINT_NAME_RULE));
+    }
+    engine
+        .filter(spec -> !spec.hasAction(RecoveryActions.CREATE_RESTORE_POINT))
+        .map(_ ->
+            "The plugin for %s has no restore points. Take a backup instead: upm backup %s -n %s --name NAME"
+                .formatted(
+                    set.getSpec().type(),
+                    set.getMetadata().getName(),
+                    set.getMetadata().getNamespace()))
+        .or(() -> AccidentSearch.obstacle(set))
+        .or(() ->
+            Optional.of(
+                    "%1$s has no finished backup yet, so nothing could be recovered to a restore point. Run first: upm backup %1$s -n %2$s"
+                        .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace()))
+                .filter(_ -> !RecoveryPlanner.hasWindow(cluster, set)))
+        .ifPresent(message -> {
+          throw new ViewException(ViewException.Kind.REFUSED, message);
+        });
+    GrpcCall call = CREATE.build(set, JsonNodeFactory.instance.objectNode().put("name", name));
+    return new OperationPlan().write(ObjectWrite.create(GrpcCall.class, call));
+  }
+}

@@ -1,0 +1,130 @@
+package io.upm.hub.engines.database;
+
+import io.upm.api.EngineSpec;
+import io.upm.api.GrpcCall;
+import io.upm.api.SetBackupSpec;
+import io.upm.api.Unit;
+import io.upm.hub.api.HubPermission;
+import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.backup.BackupStoreRoutes;
+import io.upm.hub.engines.set.RequestedSet;
+import io.upm.hub.fleet.PlannedChange;
+import io.upm.hub.fleet.ShellCommand;
+import io.upm.operations.Snapshot;
+import io.upm.operations.operation.ActionCall;
+import io.upm.operations.operation.Target;
+import io.upm.operations.planner.LifecyclePlanner;
+import io.upm.spi.action.ActionDescriptor;
+import io.upm.spi.activity.EngineActivity;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A plugin's own actions, each as a GrpcCall. Backups are taken as Backup objects instead, so that
+ * they are tracked.
+ */
+record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores) {
+  private static final Set<String> OFFERED_PURPOSES =
+      Set.of(EngineSpec.Action.GENERAL, EngineSpec.Action.RESTORE);
+
+  static ActionOperations of(RequestedSet set, Snapshot snapshot) {
+    return new ActionOperations(
+        set, snapshot, BackupStoreRoutes.storeNames(set.cluster(), set.project()));
+  }
+
+  List<SetOperation> all() {
+    return set.engine().stream()
+        .flatMap(engine -> engine.actions().stream())
+        .filter(action ->
+            OFFERED_PURPOSES.contains(action.purpose())
+                && !action.name().equals(ActionDescriptor.CLONE))
+        .map(this::operation)
+        .toList();
+  }
+
+  private SetOperation operation(EngineSpec.Action action) {
+    OperationForm form =
+        new OperationForm()
+            .choice(
+                "unit",
+                SetOperation.unitNames(snapshot),
+                "The unit that runs it. Defaults to the primary.")
+            .field("parameters", action.schema(), "The action's parameters.");
+    if (!action.schema().path("required").isEmpty()) {
+      form.required();
+    }
+    if (action.schema().path("properties").has("endpoint") && !stores.isEmpty()) {
+      form.choice(
+              "store",
+              stores,
+              "A backup store, which provides the endpoint, the region and the keys.")
+          .withDefault(
+              Optional.ofNullable(set.spec().backup())
+                  .map(SetBackupSpec::store)
+                  .filter(stores::contains));
+    }
+    if (action.engineState().equals("stopped")) {
+      form.flag(
+          "stopEngine",
+          "Stops the engine for the action, and starts it afterwards. Otherwise the action waits until you stop it.");
+    }
+    form.text("secret", "A Secret with the passwords and keys that the action reads.").advanced();
+    Optional<String> obstacle = SetOperation.when(snapshot.pods().isEmpty(), "It has no Pods.");
+    return new SetOperation(
+        "action:" + action.name(),
+        SetOperation.Group.ENGINE,
+        HubPermission.OPERATE,
+        action.description(),
+        action.destructive(),
+        form,
+        obstacle,
+        fields -> plan(action, fields));
+  }
+
+  private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
+    Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
+    Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
+    Unit unit = target.preferredUnit();
+    String unitName = unit.getMetadata().getName();
+    var request =
+        new ActionCall.Request(
+            action.name(),
+            fields.object("parameters").tree(),
+            fields.text("secret"),
+            fields.flag("stopEngine").orElse(false));
+    GrpcCall call = ActionCall.of(unit, request);
+    Optional<String> store = fields.choice("store", stores);
+    call.setSpec(call.getSpec().withStore(store.orElse(null)));
+    ShellCommand command = ShellCommand.upm("run", unitName, action.name());
+    request
+        .parameters()
+        .properties()
+        .forEach(entry ->
+            command.add(
+                entry.getKey().replace(".", "\\.")
+                    + "="
+                    + (entry.getValue().isValueNode()
+                        ? entry.getValue().asText()
+                        : entry.getValue().toString())));
+    Optional<String> session =
+        Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
+            .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
+    return set.change("operation." + action.name())
+        .following(LifecyclePlanner.runAction(target, call, action.destructive()))
+        .takingTime()
+        .blame("spec.parameters", "parameters.parameters")
+        .blame("spec.parameters.", "parameters.parameters.")
+        .blame("spec.secretRef", "parameters.secret")
+        .describe(
+            "Run %s%s on %s."
+                .formatted(
+                    action.name(), session.map(" for session %s"::formatted).orElse(""), unitName),
+            store.isPresent()
+                ? ShellCommand.kubectl("create", "-f", "manifest.yaml")
+                : command
+                    .option("--secret", request.secret())
+                    .flag("--stop-engine", request.stopEngine())
+                    .in(set.project()));
+  }
+}

@@ -1,0 +1,222 @@
+package io.upm.hub.fleet;
+
+import io.upm.hub.api.ApiProblem;
+import io.upm.operations.plan.Risk;
+import io.upm.operations.planner.OperationPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A change to one cluster that has not been made yet: its writes, and what the user should know
+ * about them.
+ */
+public final class PlannedChange {
+  private final UserCluster cluster;
+  private final String action;
+  private final String project;
+  private final String object;
+  private final List<ClusterWrite> writes = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private final List<Risk> risks = new ArrayList<>();
+  private final Map<String, String> requestFields = new HashMap<>();
+  private final List<String> varyingFields = new ArrayList<>();
+  private String summary = "";
+  private String command = "";
+  private boolean mayLoseData;
+  private boolean takesTime;
+  private boolean isOnStandby;
+  private Optional<String> confirmation = Optional.empty();
+  private Optional<EditedObject> edited = Optional.empty();
+  private Optional<Supplier<PlannedChange>> preparation = Optional.empty();
+
+  /**
+   * @param action for the audit log, such as {@code unitset.create}
+   * @param project empty for a change of the whole cluster
+   * @param object for the audit log; for anything that belongs to a UnitSet, the set's name
+   */
+  public PlannedChange(UserCluster cluster, String action, String project, String object) {
+    this.cluster = cluster;
+    this.action = action;
+    this.project = project;
+    this.object = object;
+  }
+
+  /**
+   * Sets the summary.
+   *
+   * @param equivalent the command that does the same
+   */
+  public PlannedChange describe(String text, ShellCommand equivalent) {
+    summary = text;
+    command = equivalent.toString();
+    return this;
+  }
+
+  /**
+   * Takes over a planner's result. The executor refuses a change that a GitOps tool would revert,
+   * because its preview must still show the manifest to commit.
+   *
+   * @throws ApiProblem if the plan has another refusal
+   */
+  public PlannedChange following(OperationPlan plan) {
+    plan.obstacle()
+        .ifPresent(message -> {
+          throw ApiProblem.conflict(message);
+        });
+    warnings.addAll(plan.warningsWithoutCommands());
+    risks.addAll(plan.risks());
+    plan.dataLoss().ifPresent(this::losesData);
+    plan.writes().stream().map(ClusterWrite::of).forEach(writes::add);
+    return this;
+  }
+
+  public PlannedChange write(ClusterWrite write) {
+    writes.add(write);
+    return this;
+  }
+
+  /** Says what the operator will do with the object that this change creates. */
+  public PlannedChange explain(List<String> steps) {
+    notes.addAll(steps);
+    return this;
+  }
+
+  public PlannedChange warn(String warning) {
+    warnings.add(warning);
+    return this;
+  }
+
+  /**
+   * Names the request's field that is blamed if the API server refuses a field with this prefix.
+   */
+  public PlannedChange blame(String manifestField, String requestField) {
+    requestFields.put(manifestField, requestField);
+    return this;
+  }
+
+  /**
+   * Names a field whose value differs each time the change is planned, such as a time. An approval
+   * doesn't cover it.
+   *
+   * @param field a prefix of a manifest's field, such as {@code spec.parameters.deadline}
+   */
+  public PlannedChange varies(String field) {
+    varyingFields.add(field);
+    return this;
+  }
+
+  /** Names the object whose version a request may send. */
+  public PlannedChange editing(EditedObject read) {
+    edited = Optional.of(read);
+    return this;
+  }
+
+  Optional<EditedObject> edited() {
+    return edited;
+  }
+
+  /** Has the user type a name before the change is made. */
+  public PlannedChange confirmWith(String name) {
+    confirmation = Optional.of(name);
+    return this;
+  }
+
+  public PlannedChange losesData(String nameToConfirm) {
+    mayLoseData = true;
+    return confirmWith(nameToConfirm);
+  }
+
+  /** The operator has work to do after the writes. */
+  public PlannedChange takingTime() {
+    takesTime = true;
+    return this;
+  }
+
+  /**
+   * Sets a step that runs only when the change is really made. The writes are those of its result.
+   */
+  public PlannedChange preparedBy(Supplier<PlannedChange> step) {
+    preparation = Optional.of(step);
+    return this;
+  }
+
+  /** Runs the preparation, if there is one. */
+  public PlannedChange prepare() {
+    return preparation.map(Supplier::get).orElse(this);
+  }
+
+  public UserCluster cluster() {
+    return cluster;
+  }
+
+  public String action() {
+    return action;
+  }
+
+  public String project() {
+    return project;
+  }
+
+  public String object() {
+    return object;
+  }
+
+  public String summary() {
+    return summary;
+  }
+
+  public String command() {
+    return command;
+  }
+
+  public List<ClusterWrite> writes() {
+    return List.copyOf(writes);
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  List<Risk> risks() {
+    return List.copyOf(risks);
+  }
+
+  public Map<String, String> requestFields() {
+    return Map.copyOf(requestFields);
+  }
+
+  public List<String> varyingFields() {
+    return List.copyOf(varyingFields);
+  }
+
+  public boolean mayLoseData() {
+    return mayLoseData;
+  }
+
+  /** Limits an approval of this change to the time in which its set is a standby. */
+  public PlannedChange onStandby() {
+    isOnStandby = true;
+    return warn("%s/%s/%s is a standby of another set.".formatted(cluster.name(), project, object));
+  }
+
+  public boolean isOnStandby() {
+    return isOnStandby;
+  }
+
+  public boolean takesTime() {
+    return takesTime;
+  }
+
+  public Optional<String> confirmation() {
+    return confirmation;
+  }
+}

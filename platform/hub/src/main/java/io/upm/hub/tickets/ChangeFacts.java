@@ -1,0 +1,59 @@
+package io.upm.hub.tickets;
+
+import io.upm.hub.workflows.run.RunPlan;
+import io.upm.operations.plan.Risk;
+import java.util.List;
+import java.util.Objects;
+
+/** What approval rules know of one change. */
+record ChangeFacts(
+    String action,
+    TicketTarget target,
+    boolean mayLoseData,
+    boolean replacesPods,
+    List<Risk.Kind> risks) {
+  ChangeFacts {
+    // The tickets that 0.2.0 has stored have none.
+    risks = Objects.requireNonNullElse(risks, List.of());
+  }
+
+  ChangeFacts(String action, TicketTarget target, boolean mayLoseData, boolean replacesPods) {
+    this(action, target, mayLoseData, replacesPods, List.of());
+  }
+
+  /** A step that was not previewed has only the two flags that its workflow declares. */
+  boolean has(Risk.Kind risk) {
+    return risks.contains(risk)
+        || (mayLoseData && risk == Risk.Kind.LOSES_DATA)
+        || (replacesPods && risk == Risk.Kind.INTERRUPTS_CLIENTS);
+  }
+
+  boolean endangersData() {
+    return has(Risk.Kind.LOSES_DATA) || has(Risk.Kind.REDUCES_RECOVERY);
+  }
+
+  /**
+   * Whether a later review can't undo it. A forced promotion doesn't count, because it may be the
+   * only end of an outage.
+   */
+  boolean isIrreversible() {
+    return (endangersData() || has(Risk.Kind.WIDENS_ACCESS)) && !action.equals("operation.promote");
+  }
+
+  static List<ChangeFacts> of(RunPlan plan) {
+    return plan.changes().stream()
+        .map(change ->
+            new ChangeFacts(
+                change.action(),
+                new TicketTarget(change.cluster(), change.project(), change.object()),
+                change.mayLoseData(),
+                change.replacesPods(),
+                change.risks().stream().map(Risk::kind).distinct().toList()))
+        .toList();
+  }
+
+  /** Whether it can remove labels of a project, and so take the project out of a rule's reach. */
+  boolean relabelsProject() {
+    return action.equals("project.change") || action.equals("project.delete");
+  }
+}

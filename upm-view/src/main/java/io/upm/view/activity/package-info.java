@@ -1,5 +1,0 @@
-/** An engine's activity, as the tool and the hub show it. */
-@NullMarked
-package io.upm.view.activity;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Chooses what a restore starts from, and builds its manifest. */
-@NullMarked
-package io.upm.view.backup;
-
-import org.jspecify.annotations.NullMarked;

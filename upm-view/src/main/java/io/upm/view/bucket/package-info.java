@@ -1,5 +1,0 @@
-/** Reads the backups in a bucket, and chooses the one to restore. */
-@NullMarked
-package io.upm.view.bucket;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Summarizes a set's backups, and decides whether they protect it. */
-@NullMarked
-package io.upm.view.coverage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Operations on databases, such as restart and switchover, with the checks that refuse unsafe ones.
- */
-@NullMarked
-package io.upm.view.operation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What clients of UPM read from the Kubernetes API, and the status that they show. Nothing in this
- * module runs plugin code.
- */
-@NullMarked
-package io.upm.view;
-
-import org.jspecify.annotations.NullMarked;

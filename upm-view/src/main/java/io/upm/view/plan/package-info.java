@@ -1,5 +1,0 @@
-/** The predicted effects of a change, as clients show them. */
-@NullMarked
-package io.upm.view.plan;
-
-import org.jspecify.annotations.NullMarked;

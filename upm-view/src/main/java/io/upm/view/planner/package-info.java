@@ -1,8 +1,0 @@
-/**
- * The planners that both the tool and the hub call. They turn a request and what was read into the
- * objects to write.
- */
-@NullMarked
-package io.upm.view.planner;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The state of installed plugins, as clients show it. */
-@NullMarked
-package io.upm.view.plugin;
-
-import org.jspecify.annotations.NullMarked;

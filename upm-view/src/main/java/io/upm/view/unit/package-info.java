@@ -1,5 +1,0 @@
-/** What an engine has reported, as a Unit's status keeps it. */
-@NullMarked
-package io.upm.view.unit;
-
-import org.jspecify.annotations.NullMarked;
