@@ -26,6 +26,9 @@ import java.util.function.IntSupplier;
  * server starts.
  */
 public final class KafkaSettings implements ConfigRenderer {
+  public static final String USER_NAME = "[A-Za-z0-9_.@-]{1,253}";
+  public static final String USER_NAME_REQUIREMENT = "letters, digits and any of _ . @ -";
+
   public static final ParameterCatalog PARAMETERS =
       ParameterCatalog.of(ParameterTable.read(KafkaSettings.class));
   public static final String JVM = "jvm.args";
