@@ -50,7 +50,7 @@ it.each([
   ['kafka', ['kafka_records_in_total', 'kafka_connections']],
   ['redis', ['redis_commands_total', 'redis_clients']],
 ])('starts with the load and the connections of %s', (engine, expected) => {
-  const reference = readFileSync(`../../docs/reference/${engine}.md`, 'utf8');
+  const reference = readFileSync(`../../../docs/reference/${engine}.md`, 'utf8');
   const metrics = [...reference.matchAll(/^\| `(\w+)` \| (gauge|counter) \|/gm)].map(([, name = '', type]) => ({
     name,
     help: '',
