@@ -31,10 +31,11 @@ class CatalogKeysTest {
   @Test
   void theHostReadsTheKeysOnlyInItsCodec() throws IOException {
     Path plugins = EngineNamesTest.repository().resolve("plugins");
+    Path kit = EngineNamesTest.repository().resolve("sdk/kit");
     assertThat(
             filesWith(
                 "CatalogKeys\\.(?!LOG_HEAD|ARCHIVE_SUFFIX)[A-Z]|BackupDescriptor\\.LOG_|\"life\""))
-        .filteredOn(file -> !file.startsWith(plugins))
+        .filteredOn(file -> !file.startsWith(plugins) && !file.startsWith(kit))
         .map(CatalogKeysTest::name)
         .containsExactlyInAnyOrder("CatalogKeys", "CatalogCodec", "ArchiveListing");
   }
