@@ -175,18 +175,23 @@ public final class EngineSpecs {
 
   private static Map<String, String> backupActions(EnginePlugin plugin) {
     var actions = new TreeMap<String, String>();
-    for (Mode mode : plugin.descriptor().modes()) {
+    for (String mode : modeNames(plugin)) {
       plugin
-          .backupProfileOfNewSets(mode.name())
-          .or(() -> capabilities(plugin).backupProfile(mode.name()))
-          .ifPresent(profile -> actions.put(mode.name(), profile.action()));
+          .backupProfileOfNewSets(mode)
+          .or(() -> capabilities(plugin).backupProfile(mode))
+          .ifPresent(profile -> actions.put(mode, profile.action()));
     }
     return actions;
   }
 
-  private static List<EngineTraits.Setting> requiredSettings(EnginePlugin plugin) {
+  /** The sets of an engine without modes have the empty one. */
+  private static List<String> modeNames(EnginePlugin plugin) {
     List<Mode> modes = plugin.descriptor().modes();
-    return (modes.isEmpty() ? Stream.of("") : modes.stream().map(Mode::name))
+    return modes.isEmpty() ? List.of("") : modes.stream().map(Mode::name).toList();
+  }
+
+  private static List<EngineTraits.Setting> requiredSettings(EnginePlugin plugin) {
+    return modeNames(plugin).stream()
         .flatMap(mode ->
             plugin.requiredSettings(mode).stream()
                 .map(one ->

@@ -109,7 +109,8 @@ public record BackupPlanner(
         .filter(found -> Owners.controls(set, found))
         .map(found -> found.getSpec().backup().action())
         .or(() -> policy().map(SetBackupSpec::action))
-        .or(() -> engine.get().mode(mode).map(EngineSpec.Mode::backupAction));
+        .or(() -> engine.get().mode(mode).map(EngineSpec.Mode::backupAction))
+        .or(() -> engine.get().traits().map(traits -> traits.backupActions().get(mode)));
   }
 
   private ViewException noDefaultAction() {

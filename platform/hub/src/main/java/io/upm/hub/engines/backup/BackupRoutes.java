@@ -339,7 +339,11 @@ public record BackupRoutes(RequestedSet.Finder sets) {
                     set.knownEngine()
                         .flatMap(KnownEngine::traits)
                         .map(traits -> traits.backupActions().get(mode.name()))
-                        .orElse(mode.backupAction())));
+                        .orElse(mode.backupAction())))
+        .or(() ->
+            set.knownEngine()
+                .flatMap(KnownEngine::traits)
+                .map(traits -> traits.backupActions().get("")));
   }
 
   private static ScheduleItem scheduleItem(BackupSchedule schedule) {
