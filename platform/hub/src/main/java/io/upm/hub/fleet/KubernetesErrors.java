@@ -25,6 +25,8 @@ public final class KubernetesErrors {
       Pattern.compile("ValidatingAdmissionPolicy 'upm-protected-project-.*? denied request: ");
   private static final Pattern UNKNOWN_FIELD = Pattern.compile("unknown field \\\\?\"([^\"\\\\]+)");
   private static final Pattern LEADING_FIELD = Pattern.compile("^((?:spec|metadata)\\.[^\\s:]+)");
+  private static final Pattern NEXT_PROBLEM =
+      Pattern.compile("; (?=spec\\.[^\\s:]+(?:: \"| is missing: ))");
   private static final int UNPROCESSABLE = 422;
   private static final int TOO_MANY_REQUESTS = 429;
 
@@ -150,13 +152,20 @@ public final class KubernetesErrors {
                     withoutTypeName(cause.path("message").asText())))
             .toList();
     if (errors.isEmpty()) {
-      Matcher field = LEADING_FIELD.matcher(message);
       errors =
-          List.of(
-              new ApiProblem.FieldError(
-                  requestField(field.find() ? field.group(1) : "spec", requestFields), message));
+          NEXT_PROBLEM
+              .splitAsStream(message)
+              .map(one -> blameLeadingField(one, requestFields))
+              .toList();
     }
     return new ApiProblem(ApiProblem.Reason.INVALID, withoutTypeName(message), errors);
+  }
+
+  private static ApiProblem.FieldError blameLeadingField(
+      String message, Map<String, String> requestFields) {
+    Matcher field = LEADING_FIELD.matcher(message);
+    return new ApiProblem.FieldError(
+        requestField(field.find() ? field.group(1) : "spec", requestFields), message);
   }
 
   /** Where a CRD's rule fails, the API server calls the schema's type the invalid value. */

@@ -26,6 +26,23 @@ class KubernetesErrorsTest {
   }
 
   @Test
+  void blamesEachOfSeveralProblemsOnItsOwnField() {
+    ApiProblem problem =
+        KubernetesErrors.toProblem(
+            422,
+            """
+            {"message":"spec.backup.timeZone: \\"Mars\\" is not allowed: a zone; or none; spec.backup.schedule: \\"x\\" is not allowed: five fields"}\
+            """,
+            Map.of("spec.backup.", ""));
+
+    assertThat(problem.errors())
+        .containsExactly(
+            new FieldError(
+                "timeZone", "spec.backup.timeZone: \"Mars\" is not allowed: a zone; or none"),
+            new FieldError("schedule", "spec.backup.schedule: \"x\" is not allowed: five fields"));
+  }
+
+  @Test
   void leavesOutWhatTheApiServerAddsToTheMessageOfARule() {
     ApiProblem problem =
         KubernetesErrors.toProblem(
