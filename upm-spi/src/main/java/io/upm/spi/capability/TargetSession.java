@@ -6,13 +6,15 @@ import jakarta.validation.constraints.Pattern;
 
 /**
  * The session to act on. It is named {@code ID@START}, where the second part tells it from later
- * sessions with the same id. A user may omit that part.
+ * sessions with the same id. A user may omit that part. Both have letters, digits and any of {@code
+ * _ : . -}, and the second also {@code +}. The id is a user's text, so compare it with the engine's
+ * ids before you send it.
  */
 public record TargetSession(
     @JsonPropertyDescription("The session, as the first column of upm top shows it.")
         @NotNull
         @Pattern(
-            regexp = "([\\w-]{1,64}:)?[0-9]{1,18}(@\\w{1,64})?",
+            regexp = "\\w[\\w:.-]{0,127}(@[\\w:.+-]{1,64})?",
             message = "an id from the first column of upm top")
         String session) {
   /** Returns the first part. */

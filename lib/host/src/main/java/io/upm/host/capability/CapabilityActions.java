@@ -331,7 +331,7 @@ public final class CapabilityActions {
             (session, context) -> {
               if (!signal.send(session, context)) {
                 throw PluginException.user(
-                    "session %s has ended, belongs to the engine itself, or could commit without a replica if it were interrupted in this way"
+                    "session %s has ended, belongs to the engine itself, or can't be interrupted safely in this way"
                         .formatted(session.id()));
               }
               return done("session %s was signalled".formatted(session.id()));
