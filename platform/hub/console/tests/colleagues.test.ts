@@ -106,6 +106,27 @@ test('a review does not delete a recreated user', async () => {
   expect(await find()).toMatchObject({ dropsOnDelete: false });
 });
 
+test('a user whose drop is pending can only be kept', async () => {
+  const name = `leaver${Date.now()}`;
+  await api('dev', 'POST', `${ORDERS}/database-users`, { name });
+  const page = await openAs('dev', '/databases/local/shop/orders/access');
+  const dialog = page.getByRole('dialog');
+  await button(page, `Delete user ${name}`).click();
+  await button(dialog, 'Review').click();
+  await field(dialog, `Type ${name} to confirm`).fill(name);
+  await button(dialog, 'Delete').click();
+
+  const row = page.getByRole('row', { name });
+  await see(button(row, `Cancel drop of ${name}`));
+  expect(await row.getByRole('button', { name: /^Edit/ }).getAttribute('aria-disabled')).toBe('true');
+  await button(row, `Cancel drop of ${name}`).click();
+  expect(await dialog.getByRole('radio').count()).toBe(1);
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText('can still sign in with its password'));
+  await button(dialog, 'Stop managing').click();
+  await row.waitFor({ state: 'detached' });
+});
+
 test('a double click neither skips the review nor acts twice, and a failure is reported on another page', async () => {
   const page = await openAs('olivia', '/databases/local/shop/reports/operations');
   const dialog = page.getByRole('dialog');

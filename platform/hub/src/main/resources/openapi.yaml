@@ -3395,7 +3395,7 @@ components:
             properties:
               reason:
                 type: string
-                enum: [NoBackup, FirstBackupPending, NotScheduled, ScheduleSuspended, ScheduleInvalid, BackupFailed, BackupOverdue,
+                enum: [NoBackup, FirstBackupPending, UnitsWithoutBackup, NotScheduled, ScheduleSuspended, ScheduleInvalid, BackupFailed, BackupOverdue,
                   BackupTooOld, ArchiveStalled, ArchiveUnknown, GapSinceBackup, TestRestoreFailed, TestRestoreTooOld, RestoreTooSlow,
                   RestoreTimeUnknown, NotReported, EngineWithoutBackups, Disposable, Temporary, Standby, NoData, ClusterMember]
               message: {type: string}
@@ -4421,7 +4421,7 @@ components:
     Database:
       type: object
       description: A declared database.
-      required: [name, inEngine, options, ready, message, dropsOnDelete]
+      required: [name, inEngine, options, ready, message, dropsOnDelete, deleting]
       properties:
         name: {type: string}
         inEngine: {type: string, description: Its name in the engine.}
@@ -4432,6 +4432,7 @@ components:
         ready: {type: boolean}
         message: {type: string}
         dropsOnDelete: {type: boolean}
+        deleting: {type: boolean, description: Whether its drop is pending. A deletion with drop=false cancels that.}
     DatabaseList:
       type: object
       description: A list.
@@ -4464,7 +4465,7 @@ components:
     DatabaseUser:
       type: object
       description: A declared user.
-      required: [name, inEngine, grants, options, ready, message, dropsOnDelete, etag]
+      required: [name, inEngine, grants, options, ready, message, dropsOnDelete, deleting, etag]
       properties:
         name: {type: string}
         inEngine: {type: string}
@@ -4480,6 +4481,7 @@ components:
         connectionSecret: {type: string}
         ownerOf: {type: string, description: The Database that created it. Such a user is changed and deleted through that.}
         dropsOnDelete: {type: boolean}
+        deleting: {type: boolean, description: Whether its drop is pending. A deletion with drop=false cancels that.}
         etag: {$ref: '#/components/schemas/Etag'}
     DatabaseUserList:
       type: object

@@ -152,17 +152,17 @@ export function RemoveDialog({ kind, object, onClose }: RemoveProps) {
   const { path } = useDatabase();
   // Whoever deletes a user expects its access to end. Data are only dropped by choice.
   const [choice, setChoice] = useState<'keep' | 'drop' | ''>(
-    object.dropsOnDelete || kind === 'DatabaseUser' ? 'drop' : '',
+    object.deleting ? 'keep' : object.dropsOnDelete || kind === 'DatabaseUser' ? 'drop' : '',
   );
   const keep = { value: 'keep' as const, label: t('access.keep'), description: t(`access.keep${kind}Help`) };
   const drop = { value: 'drop' as const, label: t('access.drop'), description: t(`access.drop${kind}Help`) };
   const remove = kind === 'Database' ? deleteDatabase : deleteDatabaseUser;
   return (
     <ChangeDialog
-      title={t(`access.delete${kind}`, { name: object.inEngine })}
+      title={t(object.deleting ? 'access.cancelDropOf' : `access.delete${kind}`, { name: object.inEngine })}
       submitLabel={choice === 'keep' ? t('access.keep') : t('common.delete')}
       incomplete={!choice && t('access.choose')}
-      description={object.dropsOnDelete && t('access.alwaysDrops')}
+      description={object.dropsOnDelete && !object.deleting && t('access.alwaysDrops')}
       danger={choice === 'drop'}
       request={({ query, headers }) =>
         remove({ path: { ...path, id: object.name }, headers, query: { ...query, drop: choice === 'drop' } })
@@ -174,7 +174,7 @@ export function RemoveDialog({ kind, object, onClose }: RemoveProps) {
         label={t('access.inEngine')}
         value={choice}
         onChange={setChoice}
-        choices={[drop, keep]}
+        choices={object.deleting ? [keep] : [drop, keep]}
       />
     </ChangeDialog>
   );

@@ -93,11 +93,13 @@ function Databases({ provisioning }: Props) {
                   <ActionButton
                     variant="link"
                     size="sm"
-                    aria-label={t('access.deleteDatabase', { name: row.inEngine })}
+                    aria-label={t(row.deleting ? 'access.cancelDropOf' : 'access.deleteDatabase', {
+                      name: row.inEngine,
+                    })}
                     disabledReason={denial}
                     onClick={() => setRemoving(row)}
                   >
-                    {t('common.delete')}
+                    {t(row.deleting ? 'access.cancelDrop' : 'common.delete')}
                   </ActionButton>
                 ),
               },
@@ -124,6 +126,7 @@ function Users({ engine, provisioning }: Props) {
   const ownedBy = ({ ownerOf }: DatabaseUser) => databases.find(({ name }) => name === ownerOf)?.inEngine ?? ownerOf;
   const actions = (user: DatabaseUser) => {
     const locked = denial || (user.ownerOf !== undefined && t('access.ownerLocked', { database: ownedBy(user) }));
+    const deleting = user.deleting && t('access.deleting');
     const login = logins?.find(({ secret }) => secret === user.connectionSecret);
     return (
       <>
@@ -137,7 +140,7 @@ function Users({ engine, provisioning }: Props) {
           variant="link"
           size="sm"
           aria-label={t('access.rotateOf', { name: user.inEngine })}
-          disabledReason={denial}
+          disabledReason={denial || deleting}
           onClick={() => setRotating(user)}
         >
           {t('access.rotate')}
@@ -147,7 +150,7 @@ function Users({ engine, provisioning }: Props) {
             variant="link"
             size="sm"
             aria-label={t('access.editUser', { name: user.inEngine })}
-            disabledReason={locked}
+            disabledReason={locked || deleting}
             onClick={() => setEditing({ user })}
           >
             {t('common.edit')}
@@ -156,11 +159,11 @@ function Users({ engine, provisioning }: Props) {
         <ActionButton
           variant="link"
           size="sm"
-          aria-label={t('access.deleteDatabaseUser', { name: user.inEngine })}
+          aria-label={t(user.deleting ? 'access.cancelDropOf' : 'access.deleteDatabaseUser', { name: user.inEngine })}
           disabledReason={locked}
           onClick={() => setRemoving(user)}
         >
-          {t('common.delete')}
+          {t(user.deleting ? 'access.cancelDrop' : 'common.delete')}
         </ActionButton>
       </>
     );

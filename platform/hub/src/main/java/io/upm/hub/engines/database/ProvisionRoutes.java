@@ -57,7 +57,8 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       Map<String, String> options,
       boolean ready,
       String message,
-      boolean dropsOnDelete) {}
+      boolean dropsOnDelete,
+      boolean deleting) {}
 
   private record UserItem(
       String etag,
@@ -70,7 +71,8 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       String message,
       @Nullable String connectionSecret,
       @Nullable String ownerOf,
-      boolean dropsOnDelete) {}
+      boolean dropsOnDelete,
+      boolean deleting) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(
@@ -109,7 +111,8 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
         spec.options(),
         problem(database).isEmpty(),
         problem(database).orElse(""),
-        spec.dropsOnDelete());
+        spec.dropsOnDelete(),
+        database.isMarkedForDeletion());
   }
 
   private static UserItem userItem(DatabaseUser user) {
@@ -128,7 +131,8 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
             .map(BindingStatus::name)
             .orElse(null),
         Owners.controllerOf(user).map(OwnerReference::getName).orElse(null),
-        spec.dropsOnDelete());
+        spec.dropsOnDelete(),
+        user.isMarkedForDeletion());
   }
 
   private static EditedObject edited(DatabaseUser user) {
