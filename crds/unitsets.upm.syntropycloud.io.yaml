@@ -3166,6 +3166,11 @@ spec:
                   schedule:
                     description: "State of the backup schedules: Active, Suspended, Invalid, None, or Unsupported if the engine has no backups."
                     type: string
+                  unitsWithoutBackup:
+                    description: "Units that are independent servers, and whose data no backup has."
+                    items:
+                      type: string
+                    type: array
                   window:
                     description: "The recovery window, if the set archives logs."
                     properties:

@@ -32,7 +32,11 @@ public record CoverageStatus(
     @JsonPropertyDescription("The last restore whose duration was measured.")
         @Nullable MeasuredRestore measuredRestore,
     @JsonPropertyDescription("The recovery window, if the set archives logs.")
-        @Nullable Window window) {
+        @Nullable Window window,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        @JsonPropertyDescription(
+            "Units that are independent servers, and whose data no backup has.")
+        List<String> unitsWithoutBackup) {
   public static final String DISPOSABLE = "Disposable";
   public static final String TEMPORARY = "Temporary";
   public static final String STANDBY = "Standby";
@@ -44,6 +48,10 @@ public record CoverageStatus(
   public static final String INVALID = "Invalid";
   public static final String NONE = "None";
   public static final String UNSUPPORTED = "Unsupported";
+
+  public CoverageStatus {
+    unitsWithoutBackup = Lists.copy(unitsWithoutBackup);
+  }
 
   /** A successful backup. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -44,6 +44,7 @@ import io.upm.runtime.topology.NodeFitness;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.unit.UnitIndex;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -393,7 +394,11 @@ public final class BackupReconciler implements Reconciler<Backup> {
         fit == NodeFitness.PRIMARY || topology.filter(one -> one.source().equals(name)).isPresent(),
         container.version(),
         failed.contains(name),
-        fit != NodeFitness.UNFIT);
+        fit != NodeFitness.UNFIT,
+        units
+            .engine(unit)
+            .filter(engine -> IndependentUnits.includes(unit, engine, fitness.keySet()))
+            .isPresent());
   }
 
   /** Its topology object may be missing briefly, for example just after the runtime has started. */

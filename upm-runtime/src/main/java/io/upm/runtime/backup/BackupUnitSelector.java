@@ -45,7 +45,14 @@ final class BackupUnitSelector {
 
   /** Returns the backup's target units that are ready, regardless of their data. */
   static Stream<Candidate> ready(BackupSpec spec, List<Candidate> units) {
-    return units.stream().filter(Candidate::ready).filter(unit -> isTarget(spec, unit));
+    return units.stream()
+        .filter(Candidate::ready)
+        .filter(unit -> isTarget(spec, unit) && (spec.unitSet() == null || !hasOtherData(unit)));
+  }
+
+  /** The connection Secret of a set of independent units names the first one. */
+  static boolean hasOtherData(Candidate unit) {
+    return unit.independent() && unit.ordinal() > 0;
   }
 
   /** Returns the names of the units on which the last backup of the same set and action failed. */

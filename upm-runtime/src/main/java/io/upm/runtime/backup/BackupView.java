@@ -38,6 +38,7 @@ record BackupView(
    * @param source whether it is the primary
    * @param failed whether the last backup of this kind failed on it
    * @param current whether its topology reports it as up to date; true without a topology
+   * @param independent whether it shares its data with no other unit
    */
   record Candidate(
       String name,
@@ -47,9 +48,10 @@ record BackupView(
       boolean source,
       String version,
       boolean failed,
-      boolean current) {
+      boolean current,
+      boolean independent) {
     Candidate(String name, String set, int ordinal, boolean ready, boolean source, String version) {
-      this(name, set, ordinal, ready, source, version, false, true);
+      this(name, set, ordinal, ready, source, version, false, true, false);
     }
   }
 

@@ -16,6 +16,7 @@ import io.upm.api.UnitSetStatus;
 import io.upm.operations.Fields;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.Informers;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.runtime.validation.StatelessEngines;
 import java.time.Instant;
 import java.util.Collections;
@@ -68,6 +69,7 @@ public final class CoverageObserver {
    *
    * @param next the status that is about to be written
    * @param cluster the sets that form one cluster with it
+   * @param inTopologies the names of the namespace's units that a topology reports
    */
   public Optional<CoverageStatus> observe(
       UnitSet set,
@@ -75,6 +77,7 @@ public final class CoverageObserver {
       List<Unit> units,
       Engine engine,
       List<UnitSet> cluster,
+      Set<String> inTopologies,
       Instant now) {
     BackupIndex index = backups;
     InformerEventSource<BackupSchedule, UnitSet> source = schedules;
@@ -89,6 +92,11 @@ public final class CoverageObserver {
                 new CoverageView(
                     observed,
                     units,
+                    units.stream()
+                        .filter(unit -> IndependentUnits.includes(unit, engine, inTopologies))
+                        .map(unit -> unit.getMetadata().getName())
+                        .sorted()
+                        .toList(),
                     support(set, engine),
                     index.of(id),
                     source.byIndex(BackupIndex.BY_SET, BackupIndex.key(id)),

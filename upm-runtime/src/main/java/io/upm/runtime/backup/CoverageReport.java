@@ -125,7 +125,28 @@ final class CoverageReport {
             .orElse(null),
         lastTestRestore().orElse(null),
         measuredRestore().orElse(null),
-        window.map(CoverageReport::toStatus).orElse(null));
+        window.map(CoverageReport::toStatus).orElse(null),
+        unitsWithoutBackup());
+  }
+
+  /** While there is a schedule, a unit's single backup doesn't count, because it grows old. */
+  private List<String> unitsWithoutBackup() {
+    if (view.independent().size() < 2 || bases.isEmpty()) {
+      return List.of();
+    }
+    List<String> scheduled =
+        schedulesOf(Content.FULL).stream()
+            .filter(CoverageReport::isActive)
+            .map(one ->
+                Objects.requireNonNullElse(one.getSpec().backup().unit(), Names.unit(name, 0)))
+            .toList();
+    List<String> saved =
+        backupsOfAllData()
+            .filter(one -> hasPhase(one, BackupStatus.Phase.SUCCEEDED))
+            .map(one -> Fields.text(one.getStatus().unit()))
+            .filter(unit -> scheduled.isEmpty() || scheduled.contains(unit))
+            .toList();
+    return view.independent().stream().filter(unit -> !saved.contains(unit)).toList();
   }
 
   private Optional<String> exemption() {

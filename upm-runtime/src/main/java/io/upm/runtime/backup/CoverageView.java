@@ -12,6 +12,7 @@ import java.util.List;
  * What was observed of a UnitSet's backups.
  *
  * @param set with its next status, which still has the previous coverage
+ * @param independent the names of its units that share their data with no other one
  * @param backups all Backups under its name, including those of earlier databases
  * @param schedules its own and the hand-written ones
  * @param restores the calls that have restored it, if they were read
@@ -20,6 +21,7 @@ import java.util.List;
 record CoverageView(
     UnitSet set,
     List<Unit> units,
+    List<String> independent,
     Support support,
     List<Backup> backups,
     List<BackupSchedule> schedules,

@@ -81,7 +81,14 @@ final class DecideBackup {
   }
 
   private Blocker noUnit() {
-    String subject = spec.unitSet() == null ? spec.subject() : "a Unit of " + spec.subject();
+    boolean needsFirst =
+        view.units().stream()
+            .anyMatch(
+                unit -> unit.set().equals(spec.unitSet()) && BackupUnitSelector.hasOtherData(unit));
+    String subject =
+        spec.unitSet() == null
+            ? spec.subject()
+            : (needsFirst ? "the first Unit of " : "a Unit of ") + spec.subject();
     return BackupUnitSelector.ready(spec, view.units())
         .findFirst()
         .map(unit ->

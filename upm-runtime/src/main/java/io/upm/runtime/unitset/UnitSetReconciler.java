@@ -469,7 +469,13 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
         .engine()
         .flatMap(engine ->
             coverage.observe(
-                view.set(), status, view.units(), engine, setsOfCluster(view, engine), view.now()))
+                view.set(),
+                status,
+                view.units(),
+                engine,
+                setsOfCluster(view, engine),
+                topologies.fitness(view.set().getMetadata().getNamespace()).keySet(),
+                view.now()))
         .map(status::withCoverage)
         .orElse(status);
   }

@@ -1,6 +1,7 @@
 package io.upm.runtime.validation;
 
 import io.upm.api.Names;
+import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
@@ -8,6 +9,7 @@ import io.upm.spi.engine.Mode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The rules for a UnitSet with several units and no mode. Users of other operators expect replicas,
@@ -49,6 +51,19 @@ public final class IndependentUnits {
                         units,
                         Names.MODE_VARIABLE,
                         engine.descriptor().modes().getFirst().name())));
+  }
+
+  /**
+   * Whether a unit shares its data with no other one, in any mode that the user has chosen.
+   *
+   * @param inTopologies the names of the namespace's units that a topology reports
+   */
+  public static boolean includes(Unit unit, Engine engine, Set<String> inTopologies) {
+    return !inTopologies.contains(unit.getMetadata().getName())
+        && Optional.ofNullable(unit.getSpec().mode())
+            .flatMap(engine.descriptor()::mode)
+            .filter(mode -> !mode.topologyKind().isEmpty())
+            .isEmpty();
   }
 
   private static List<String> replicatedModes(Engine engine) {

@@ -24,6 +24,7 @@ class CoverageReportTest {
   private final List<Backup> backups = new ArrayList<>();
   private final List<BackupSchedule> schedules = new ArrayList<>();
   private final List<UnitSet> cluster = new ArrayList<>();
+  private List<String> independent = List.of();
   private UnitSet set = set("db", "", "");
   private List<Unit> units = List.of(unit(10, ""));
   private CoverageView.Support support = CoverageView.Support.BACKUPS;
@@ -60,6 +61,21 @@ class CoverageReportTest {
     schedule("nightly", "suspend: true,");
     assertThat(report().schedule()).isEqualTo(CoverageStatus.SUSPENDED);
     assertThat(report().backupDue()).isNull();
+  }
+
+  @Test
+  void eachIndependentUnitNeedsItsOwnBackups() {
+    succeeded("second", 11, "", "unit: db-1", 11);
+    assertThat(report().unitsWithoutBackup()).isEmpty();
+
+    independent = List.of("db-0", "db-1");
+    assertThat(report().unitsWithoutBackup()).containsExactly("db-0");
+
+    succeeded("first", 12, "", "unit: db-0", 12);
+    assertThat(report().unitsWithoutBackup()).isEmpty();
+
+    schedule("nightly", "");
+    assertThat(report().unitsWithoutBackup()).containsExactly("db-1");
   }
 
   @Test
@@ -169,6 +185,7 @@ class CoverageReportTest {
             new CoverageView(
                 set,
                 units,
+                independent,
                 support,
                 backups,
                 schedules,
@@ -179,7 +196,8 @@ class CoverageReportTest {
   }
 
   private static CoverageStatus only(String schedule) {
-    return new CoverageStatus(null, null, schedule, null, null, null, null, null, null, null, null);
+    return new CoverageStatus(
+        null, null, schedule, null, null, null, null, null, null, null, null, List.of());
   }
 
   private static UnitSet set(String name, String labels, String fields) {

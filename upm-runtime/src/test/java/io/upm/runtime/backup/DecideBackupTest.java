@@ -30,7 +30,7 @@ class DecideBackupTest {
   private static final Map<String, String> VALUES =
       Map.of("backup", "s3://b/x/", "bytes", "200", "storedBytes", "50", "gtidExecuted", "a:1-9");
   private static final Candidate FENCED =
-      new Candidate("orders-2", "orders", 2, true, false, "", false, false);
+      new Candidate("orders-2", "orders", 2, true, false, "", false, false, false);
 
   @Test
   void aReplicaIsTakenBeforeTheSource() {
@@ -43,6 +43,17 @@ class DecideBackupTest {
   }
 
   @Test
+  void aSetOfIndependentUnitsIsBackedUpFromTheOneThatClientsUse() {
+    var first = new Candidate("orders-0", "orders", 0, true, false, "", true, true, true);
+    var second = new Candidate("orders-1", "orders", 1, true, false, "", false, true, true);
+
+    assertThat(picked("", first, second)).isEqualTo("orders-0");
+    assertThat(picked("unit: orders-1", first, second)).isEqualTo("orders-1");
+    assertThat(DecideBackup.decide(view(backup(""), Optional.empty(), second)).message())
+        .contains("the first Unit of UnitSet orders is ready");
+  }
+
+  @Test
   void aReplicaWithoutCurrentDataIsPassedOver() {
     assertThat(picked("", SOURCE, REPLICA, FENCED)).isEqualTo("orders-1");
     assertThat(picked("", SOURCE, FENCED)).isEqualTo("orders-0");
@@ -50,7 +61,7 @@ class DecideBackupTest {
 
   @Test
   void waitsWhileNoUnitHasCurrentData() {
-    var emptied = new Candidate("orders-0", "orders", 0, true, true, "", false, false);
+    var emptied = new Candidate("orders-0", "orders", 0, true, true, "", false, false, false);
 
     BackupDecision decision =
         DecideBackup.decide(view(backup(""), Optional.empty(), emptied, FENCED));
@@ -89,7 +100,7 @@ class DecideBackupTest {
     GrpcCall call = call(backup, GrpcCallStatus.Phase.FAILED, Map.of());
     BackupView view = view(backup, Optional.of(call), SOURCE, REPLICA);
     with(backup, BackupReport.status(view, DecideBackup.decide(view)));
-    var failed = new Candidate("orders-1", "orders", 1, true, false, "", true, true);
+    var failed = new Candidate("orders-1", "orders", 1, true, false, "", true, true, false);
 
     assertThat(BackupUnitSelector.unitsWhoseLastBackupFailed(backup.getSpec(), Stream.of(backup)))
         .containsExactly(failed.name());

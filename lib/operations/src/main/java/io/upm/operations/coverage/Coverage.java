@@ -56,6 +56,7 @@ public record Coverage(
   public enum Reason {
     NO_BACKUP,
     FIRST_BACKUP_PENDING,
+    UNITS_WITHOUT_BACKUP,
     NOT_SCHEDULED,
     SCHEDULE_SUSPENDED,
     SCHEDULE_INVALID,

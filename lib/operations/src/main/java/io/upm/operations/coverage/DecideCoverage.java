@@ -84,6 +84,7 @@ public final class DecideCoverage {
     if (facts.lastBackup() == null && facts.window() == null) {
       return stateWithoutBackup();
     }
+    checkUnits();
     checkScheduleState();
     checkFailedBackup();
     checkBackupAge();
@@ -127,6 +128,15 @@ public final class DecideCoverage {
     checkScheduleState();
     checkFailedBackup();
     return State.UNPROTECTED;
+  }
+
+  private void checkUnits() {
+    if (!facts.unitsWithoutBackup().isEmpty()) {
+      add(
+          Reason.UNITS_WITHOUT_BACKUP,
+          "Its units are independent servers, and its backups lack the data of %s. Each unit after the first needs a BackupSchedule of its own."
+              .formatted(String.join(", ", facts.unitsWithoutBackup())));
+    }
   }
 
   private void checkScheduleState() {

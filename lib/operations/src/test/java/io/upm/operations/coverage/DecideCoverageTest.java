@@ -50,6 +50,7 @@ class DecideCoverageTest {
           AtRisk ArchiveStalled                  | schedule: Active, B-5h, logsDue: -3h, window: {from: -90h, until: -4h}
           AtRisk ArchiveUnknown                  | schedule: Active, B-5h, window: {from: -90h, unknown: true}
           Protected                              | schedule: Active, B-5h, window: {from: -90h, gaps: [{from: -9h, until: -5h}]}
+          AtRisk UnitsWithoutBackup              | schedule: Active, B-5h, backupDue: +8h, unitsWithoutBackup: [db-1]
           AtRisk GapSinceBackup                  | schedule: Active, B-5h, window: {from: -90h, gaps: [{from: -3h, until: -2h}]}
           AtRisk TestRestoreFailed               | schedule: Active, B-5h, lastTestRestore: {backup: b, time: -4h, passed: false}
           Protected                              | schedule: Suspended, B-900h, hibernatedSince: -890h
