@@ -6,6 +6,7 @@
   <!-- It warns about each of UPM's kinds, because their API versions are alpha. -->
   <logger name="io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils" level="ERROR"/>
   <!-- The simulation makes the bucket fail all the time. -->
+  <logger name="io.upm.plugin.kit.ownership" level="ERROR"/>
   <logger name="io.upm.plugin.kit.standby" level="ERROR"/>
   <root level="WARN"><appender-ref ref="console"/></root>
 </configuration>

@@ -2,7 +2,7 @@ package io.upm.acceptance.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.kit.standby.SourceReport;
 import io.upm.plugin.kit.standby.StandbyEngine;
 import io.upm.plugin.kit.standby.StandbyProgress;

@@ -1,8 +1,8 @@
 package io.upm.acceptance.standby;
 
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
+import io.upm.plugin.kit.ownership.TakeOverFolder;
 import io.upm.plugin.kit.standby.SteppedAgent;
-import io.upm.plugin.kit.standby.TakeOverFolder;
 import io.upm.records.standby.RuntimePoll;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;

@@ -12,7 +12,7 @@ import io.upm.plugin.elasticsearch.config.ServerSettings;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.kit.ownership.GuardedBackupAction;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;

@@ -8,7 +8,7 @@ import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.importing.ImportFindings;
-import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.kit.ownership.GuardedBackupAction;
 import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.backup.pitr.BinlogArchiver;

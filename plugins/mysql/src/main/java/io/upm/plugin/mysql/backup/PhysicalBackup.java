@@ -4,7 +4,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.WantedEncoding;
-import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.kit.ownership.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlEngine;

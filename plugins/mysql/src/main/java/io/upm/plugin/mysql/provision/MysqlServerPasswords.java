@@ -1,7 +1,7 @@
 package io.upm.plugin.mysql.provision;
 
 import io.upm.plugin.kit.client.StoredPassword;
-import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;

@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.provision.ApplyDatabase;

@@ -6,7 +6,7 @@ import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.ParallelTransfers;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.records.catalog.ArchiveReport;

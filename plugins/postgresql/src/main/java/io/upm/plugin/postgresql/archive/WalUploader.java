@@ -3,7 +3,7 @@ package io.upm.plugin.postgresql.archive;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.RecentUploads;
 import io.upm.plugin.kit.backup.WantedEncoding;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.records.catalog.CatalogKeys;

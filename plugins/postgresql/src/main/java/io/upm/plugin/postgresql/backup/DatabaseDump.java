@@ -5,7 +5,7 @@ import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.WantedEncoding;
-import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.kit.ownership.GuardedBackupAction;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresClient;
 import io.upm.plugin.postgresql.client.PostgresFailure;

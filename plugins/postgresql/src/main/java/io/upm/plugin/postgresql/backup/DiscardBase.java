@@ -4,7 +4,7 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.postgresql.archive.ArchivePruner;
 import io.upm.plugin.postgresql.archive.BaseBackups;
 import io.upm.records.catalog.CatalogKeys;

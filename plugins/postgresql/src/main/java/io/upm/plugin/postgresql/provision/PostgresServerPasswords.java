@@ -1,6 +1,6 @@
 package io.upm.plugin.postgresql.provision;
 
-import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.archive.RecentUploads;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.kit.volume.DiscardReplaced;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.engine.StandbyStart;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.upm.plugin.kit.standby.ServerPasswords;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;

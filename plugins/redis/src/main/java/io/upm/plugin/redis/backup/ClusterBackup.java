@@ -3,7 +3,7 @@ package io.upm.plugin.redis.backup;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
-import io.upm.plugin.kit.standby.GuardedBackupAction;
+import io.upm.plugin.kit.ownership.GuardedBackupAction;
 import io.upm.plugin.kit.volume.StagingFolder;
 import io.upm.plugin.redis.RedisEdition;
 import io.upm.plugin.redis.RedisEngine;

@@ -38,7 +38,7 @@ final class ClaimPublisher {
     try {
       PrimaryClaim newest = new RecordReader(unit, loser).newestClaimOfPeer();
       if (!TakeoverRules.isOvertaken(claim, newest, loser.toString(), state)) {
-        unit.records(loser).publish(claim, unit);
+        unit.standbyRecords(loser).publish(claim, unit);
       } else if (state.isSource() || claim.isHandover()) {
         return StandbyState.fenced(Math.max(state.epoch(), newest.epoch()), newest.primary());
       }
@@ -58,7 +58,7 @@ final class ClaimPublisher {
             || (state.detachedFrom().isPresent() && !unit.isNamedBy(stored.value()));
     if (stored.value().epoch() < state.epoch() || (needsRewrite && !hasPublishedOwnClaim)) {
       hasPublishedOwnClaim = true;
-      unit.ownRecords().publish(state.ownClaim(unit), state.release(), unit);
+      unit.standbyRecords(unit.folder()).publish(state.ownClaim(unit), state.release(), unit);
     }
   }
 
@@ -87,7 +87,7 @@ final class ClaimPublisher {
                             ::equals)
                     .orElse(accepted);
             if (claim.names(unit.folder().toString()) && claim.epoch() == state.epoch()) {
-              unit.records(old).publish(claim, unit);
+              unit.standbyRecords(old).publish(claim, unit);
             }
           });
     } catch (PluginException e) {

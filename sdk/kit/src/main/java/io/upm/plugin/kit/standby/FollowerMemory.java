@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.spi.instance.Instance;
 import java.nio.file.Files;

@@ -71,7 +71,7 @@ final class OwnFolderWatch {
   private static View list(StandbyUnit unit) {
     var reader = new RecordReader(unit, unit.folder());
     Instant time = unit.now();
-    StandbyRecords.Listing listing = unit.ownRecords().list();
+    StandbyRecords.Listing listing = unit.standbyRecords(unit.folder()).list();
     RecordReader.Accepted<PrimaryClaim> claim = reader.newestClaim(listing);
     boolean hasRefusedClaim = reader.refusal().isPresent();
     List<RecordReader.Accepted<StandbyHeartbeat>> heartbeats = reader.heartbeats(listing);

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
 import org.slf4j.Logger;
@@ -28,12 +29,7 @@ final class PreviousFolder {
 
   private static boolean isOwnedBySet(String folder, StandbyUnit unit) {
     try {
-      StandbyRecords records = unit.records(Place.of("source", folder));
-      return new RegistrationReader()
-          .read(records, records.listRegistrations(), unit.context())
-          .owner()
-          .filter(SetRegistration::isConfirmedOwner)
-          .map(SetRegistration::setId)
+      return FolderGuard.confirmedOwnerOf(unit.records(Place.of("source", folder)), unit.context())
           .equals(unit.setId());
     } catch (PluginException e) {
       LOG.debug("A source need not have access to its standby's folder.", e);

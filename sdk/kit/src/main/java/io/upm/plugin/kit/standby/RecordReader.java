@@ -2,6 +2,8 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.BackupManifest;
@@ -25,7 +27,7 @@ final class RecordReader {
   private static final Duration MAX_SILENCE = Duration.ofHours(1);
 
   private final StandbyUnit unit;
-  private final StandbyRecords records;
+  private final FolderRecords records;
   private final boolean acceptsUnauthenticated;
   private Optional<String> refusal = Optional.empty();
   private Optional<PrimaryClaim> unauthenticatedClaim = Optional.empty();
@@ -76,7 +78,7 @@ final class RecordReader {
   }
 
   private Stream<PrimaryClaim> claimsAfter(long epoch) {
-    return records.list().claims().reversed().stream()
+    return new StandbyRecords(records).list().claims().reversed().stream()
         .limit(MAX_RECORDS)
         .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
         .map(Accepted::value)
@@ -84,7 +86,7 @@ final class RecordReader {
   }
 
   PrimaryClaim newestClaim() {
-    return newestClaim(records.list()).value();
+    return newestClaim(new StandbyRecords(records).list()).value();
   }
 
   List<Accepted<StandbyHeartbeat>> heartbeats(StandbyRecords.Listing listing) {
@@ -124,8 +126,8 @@ final class RecordReader {
       return records
           .read(folder)
           .flatMap(manifest -> {
-            T value = StandbyRecords.decode(folder, manifest, decoder);
-            boolean isAuthentic = StandbyManifests.isAuthentic(folder, manifest, unit.context());
+            T value = FolderRecords.decode(folder, manifest, decoder);
+            boolean isAuthentic = FolderRecords.isAuthentic(folder, manifest, unit.context());
             if (isAuthentic || acceptsUnauthenticated) {
               return Optional.of(new Accepted<>(value, folder, isAuthentic));
             }
@@ -141,7 +143,7 @@ final class RecordReader {
       if (e.kind() != PluginException.Kind.USER) {
         throw e;
       }
-      refusal = refusal.or(() -> Optional.of(StandbyUnit.messageOf(e)));
+      refusal = refusal.or(() -> Optional.of(ArchivingUnit.messageOf(e)));
       return Optional.empty();
     }
   }

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.catalog.ArchiveReport;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.SetHistory;
@@ -33,7 +34,7 @@ final class RelayedWindow {
     String term = report.map(one -> source.toString() + one.epoch()).orElse(checkedTerm);
     if (!term.equals(checkedTerm)) {
       try {
-        StandbyRecords own = unit.ownRecords();
+        FolderRecords own = unit.ownRecords();
         SetHistory history =
             own.bounded(() -> new SetHistories(own.store(), unit.context()).read(own.set()));
         shared = Optional.of(history).filter(one -> one.includes(source.toString(), Instant.MAX));

@@ -3,6 +3,7 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.RefusedManifests;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.standby.SetHistory;
 import io.upm.records.standby.StoredClaim;
 import io.upm.records.standby.StoredClaimCodec;
@@ -94,7 +95,7 @@ public record SetHistories(ObjectStore store, ActionContext secret) {
     return store
         .manifest(folder.prefix())
         .filter(manifest ->
-            StandbyManifests.isAuthentic(folder, manifest, secret)
+            FolderRecords.isAuthentic(folder, manifest, secret)
                 || (Place.allKeys(secret).isEmpty() && !ManifestAuthentication.isRequired(secret)))
         .flatMap(manifest ->
             StoredTime.parse(manifest.ended())

@@ -2,6 +2,7 @@ package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.CertificateFiles;
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.standby.password.SharedPasswords;
 import io.upm.records.standby.StandbyReply;
 import io.upm.spi.instance.Health;
 import java.nio.file.Files;
@@ -160,7 +161,7 @@ final class SourcePublisher {
             .flatMap(CertificateFiles::authority)
             .map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
     values.putAll(SourceReport.values(epoch, highestEpoch(epoch), successor, ca, unit));
-    unit.ownRecords().publish(passwords.attachTo(unit, time, values), unit);
+    unit.standbyRecords(unit.folder()).publish(new SourceReport(passwords.attachTo(unit, time, values)), unit);
     lastReport = time;
     reportedSuccessor = successor;
   }

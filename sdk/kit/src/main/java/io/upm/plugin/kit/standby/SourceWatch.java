@@ -1,6 +1,8 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.standby.password.SharedPasswords;
 import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
@@ -39,7 +41,6 @@ final class SourceWatch {
   private Instant lastListing = Instant.EPOCH;
   private Instant newestReport;
   private Optional<String> refusal = Optional.empty();
-  private Optional<String> passwordsFailure = Optional.empty();
 
   /** Creates a watch that ignores reports from before {@code newestReport}. */
   SourceWatch(Place folder, Instant newestReport) {
@@ -71,7 +72,7 @@ final class SourceWatch {
   /** A heartbeat that stays only keeps logs, and the source deletes it in the end. */
   void withdraw(StandbyUnit unit) {
     try {
-      unit.records(folder).withdrawHeartbeat(unit);
+      unit.standbyRecords(folder).withdrawHeartbeat(unit);
     } catch (PluginException e) {
       LOG.warn("{} still lists this unit as a standby: {}", folder, e.getMessage());
     }
@@ -85,7 +86,7 @@ final class SourceWatch {
       refresh(unit);
       failure = "";
     } catch (PluginException e) {
-      failure = StandbyUnit.messageOf(e);
+      failure = ArchivingUnit.messageOf(e);
     }
     lastRead = unit.now();
   }
@@ -116,30 +117,13 @@ final class SourceWatch {
             : reader.refusal();
     if (report.isPresent()) {
       newestReport = Collections.max(List.of(newestReport, report.get().time()));
-      readPasswords(unit, report.get());
+      passwords.read(unit, folder, report.get().manifest());
     }
   }
 
   /** An old report is authentic too, but would bring back an old CA and old passwords. */
   private boolean isReplayed(SourceReport candidate, StandbyUnit unit) {
     return !candidate.isFresh(unit) && candidate.time().plus(MAX_CLOCK_SKEW).isBefore(newestReport);
-  }
-
-  /** The logs are readable without the passwords, which a lifecycle rule may have expired. */
-  private void readPasswords(StandbyUnit unit, SourceReport current) {
-    try {
-      passwords.read(unit, unit.records(folder), current);
-      passwordsFailure = Optional.empty();
-    } catch (PluginException e) {
-      passwordsFailure =
-          Optional.of(
-              "The source's passwords can't be read until it publishes them again: "
-                  + StandbyUnit.messageOf(e));
-    }
-  }
-
-  Optional<String> passwordsFailure() {
-    return passwordsFailure;
   }
 
   /** Returns which of the source's records is ignored. */
@@ -160,7 +144,7 @@ final class SourceWatch {
                     && last.obstacle().equals(heartbeat.obstacle())
                     && !unit.hasElapsed(interval, last.time()))
         .isEmpty()) {
-      unit.records(folder).publish(heartbeat, unit);
+      unit.standbyRecords(folder).publish(heartbeat, unit);
       if (sent.isEmpty()) {
         unit.records(folder).announce(unit);
       }

@@ -1,5 +1,9 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.ownership.OwnershipRounds;
+import io.upm.plugin.kit.ownership.TakeOverFolder;
+import io.upm.plugin.kit.standby.password.PasswordLookup;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.PasswordQueryCodec;
 import io.upm.records.standby.RuntimePoll;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Implements the {@link StandbyProtocol} in an agent, on a thread of its own. A lifecycle passes it
  * each probe and control request, lets it {@link #initialize} an empty volume, and closes it.
  */
-public final class StandbyAgent implements AutoCloseable {
+public final class StandbyAgent implements TakeOverFolder.Registrar, AutoCloseable {
   /** For this long after its start, a source that can't read the bucket stays read-only. */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(30);
 
@@ -81,7 +85,7 @@ public final class StandbyAgent implements AutoCloseable {
       return seeder.isPresent();
     } catch (PluginException e) {
       throw e.kind() == PluginException.Kind.USER
-          ? PluginException.user(StandbyUnit.messageOf(e), e)
+          ? PluginException.user(ArchivingUnit.messageOf(e), e)
           : e;
     }
   }
@@ -112,7 +116,7 @@ public final class StandbyAgent implements AutoCloseable {
   /** Records a probe's result, and adds the protocol's facts to it. */
   public synchronized Health onProbe(Instance instance, Health health) {
     if (!engine.archive(instance).isEnabled()) {
-      RegistrationFile.delete(instance);
+      OwnershipRounds.leaveToBackups(instance);
     }
     if (closed
         || !(engine.archive(instance).isEnabled()
@@ -161,7 +165,8 @@ public final class StandbyAgent implements AutoCloseable {
         .orElse(health);
   }
 
-  void takeOverFolder(Instance instance) {
+  @Override
+  public void takeOverFolder(Instance instance) {
     var unit = new StandbyUnit(instance, agent, engine);
     synchronized (rounds) {
       rounds.ownership().takeOver(unit, file.read(instance).map(StandbyState::epoch).orElse(0L));
@@ -267,7 +272,7 @@ public final class StandbyAgent implements AutoCloseable {
         return round.pause();
       } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
         var failed = new StandbyReply.Draft();
-        failed.problem = Optional.of(StandbyUnit.messageOf(e));
+        failed.problem = Optional.of(ArchivingUnit.messageOf(e));
         failed.notice = failed.problem;
         roundStatus = failed.build();
         return RETRY_INTERVAL;

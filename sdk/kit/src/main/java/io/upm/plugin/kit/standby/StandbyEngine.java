@@ -1,6 +1,8 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.engine.Account;

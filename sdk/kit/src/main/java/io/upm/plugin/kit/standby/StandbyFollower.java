@@ -3,8 +3,12 @@ package io.upm.plugin.kit.standby;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.OwnershipRounds;
 import io.upm.plugin.kit.standby.PromotionTimeouts.Archive;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.plugin.kit.standby.password.AccountPasswordWatch;
 import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.RuntimePoll;
@@ -59,7 +63,7 @@ final class StandbyFollower {
     this.source =
         new SourceWatch(
             source, memory.lastReport(unit).map(SourceReport::time).orElse(Instant.EPOCH));
-    this.passwords = new AccountPasswordWatch(this.source);
+    this.passwords = new AccountPasswordWatch(this.source.passwords());
     this.promotion = new PromotionTracker(this.source, memory);
   }
 
@@ -114,7 +118,7 @@ final class StandbyFollower {
           ? finish(unit, state, promotion.claim().get(), status)
           : follow(unit, state, poll, status);
     } catch (PluginException e) {
-      status.problem = Optional.of(StandbyUnit.messageOf(e));
+      status.problem = Optional.of(ArchivingUnit.messageOf(e));
       putDataUntil(unit, status);
       return new Round(
           status.build(), promotion.claim().isPresent() ? SWITCHOVER_INTERVAL : IDLE_INTERVAL);
@@ -302,7 +306,7 @@ final class StandbyFollower {
       // If this fails too, the cause is the server, and the archive must not be given up for that.
       upstream = upstream(unit, throughBucket, Optional.empty());
       progress = apply(unit, upstream, status);
-      archiveFailure = StandbyUnit.messageOf(e);
+      archiveFailure = ArchivingUnit.messageOf(e);
       archive = e.kind() == PluginException.Kind.USER ? Archive.UNREADABLE : Archive.UNREACHABLE;
     }
     promotion.timeouts().observe(archive, state, unit.now());
@@ -390,7 +394,7 @@ final class StandbyFollower {
   private static <T> T callEngine(Upstream upstream, Supplier<T> call) {
     return upstream
         .store()
-        .map(store -> new StandbyRecords(upstream.folder(), store).whileReachable(call::get))
+        .map(store -> new FolderRecords(upstream.folder(), store).whileReachable(call::get))
         .orElseGet(call);
   }
 

@@ -1,6 +1,10 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.OwnershipRounds;
+import io.upm.plugin.kit.ownership.SourceEpoch;
 import io.upm.plugin.kit.standby.StandbyFollower.Round;
+import io.upm.plugin.kit.standby.password.SharedPasswords;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.FollowerStatus;
 import io.upm.records.standby.PrimaryClaim;
@@ -13,6 +17,7 @@ import io.upm.spi.instance.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +47,7 @@ final class StandbyRounds {
   private final OwnFolderWatch ownFolder = new OwnFolderWatch();
   private final UnauthenticatedFence unauthenticatedFence = new UnauthenticatedFence();
   private final ClaimPublisher claims = new ClaimPublisher();
-  private final OwnershipRounds ownership = new OwnershipRounds();
+  private final OwnershipRounds ownership = new OwnershipRounds(StandbyStateFile::exists);
   private boolean isReportWithdrawn;
 
   private volatile boolean doubtsRole;
@@ -149,7 +154,7 @@ final class StandbyRounds {
     Optional<PrimaryClaim> inOwnFolder =
         state.unpublished().filter(claim -> !claim.names(unit.folder().toString()));
     if (inOwnFolder.isPresent()) {
-      ownership.runEvery(PRIMARY_LISTING_INTERVAL, unit, state);
+      ownership.runEvery(PRIMARY_LISTING_INTERVAL, unit, sourceEpoch(unit, state));
     }
     if (inOwnFolder.isEmpty() || ownership.mayWrite()) {
       return claims.publishPending(unit, state);
@@ -175,9 +180,9 @@ final class StandbyRounds {
     ownership.runEvery(
         isWritable ? INTERVAL_WITHOUT_STANDBYS : REPLICA_INTERVAL_WITHOUT_STANDBYS,
         unit,
-        file.read(unit.instance()).orElse(StandbyState.source(0)));
+        sourceEpoch(unit, file.read(unit.instance()).orElse(StandbyState.source(0))));
     if (!isReportWithdrawn && isWritable && ownership.mayWrite()) {
-      StandbyRecords own = unit.ownRecords();
+      FolderRecords own = unit.ownRecords();
       own.store().remove(own.reportFolder().prefix());
       isReportWithdrawn = true;
     }
@@ -237,7 +242,7 @@ final class StandbyRounds {
           Optional.of(
               "It accepts records that are not authenticated, so any writer of the bucket can fence it. When all its standbys have its encryption key, remove spec.backup.allowStandbys.");
     }
-    ownership.run(unit, state, folder);
+    ownership.run(unit, sourceEpoch(unit, state), folder.time(), folder.registrations());
     if (!ownership.mayWrite()) {
       publisher = Optional.empty();
       status.notice = ownership.conflict();
@@ -311,7 +316,7 @@ final class StandbyRounds {
       lastClaimCheck = unit.now();
       try {
         OwnFolderWatch.View folder = ownFolder.read(unit, LISTING_INTERVAL);
-        ownership.run(unit, state, folder);
+        ownership.run(unit, sourceEpoch(unit, state), folder.time(), folder.registrations());
         PrimaryClaim claim = folder.claim().value();
         claimedEpoch =
             TakeoverRules.isFor(unit, claim, unit.desired().isEmpty()) ? claim.epoch() : 0;
@@ -334,5 +339,20 @@ final class StandbyRounds {
       follower = Optional.empty();
       file.write(unit.instance(), StandbyState.fenced(newest.epoch(), newest.primary()));
     }
+  }
+
+  /** Returns the epoch at which a promotion may have given the set its backup folder. */
+  private static Optional<SourceEpoch> sourceEpoch(StandbyUnit unit, StandbyState state) {
+    return Optional.of(new SourceEpoch(state.epoch(), () -> isClaimedBySet(unit, state))).filter(_ -> state.isSource());
+  }
+
+  private static boolean isClaimedBySet(StandbyUnit unit, StandbyState state) {
+    Stream<PrimaryClaim> published =
+        state.peer().stream().map(old -> new RecordReader(unit, StandbyUnit.folderOf(old)).newestClaim());
+    return Stream.concat(state.unpublished().stream(), published)
+        .anyMatch(claim ->
+            claim.epoch() == state.epoch()
+                && unit.setId().isPresent()
+                && claim.setId().equals(unit.setId()));
   }
 }

@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbyReply;
 import io.upm.spi.instance.Instance;

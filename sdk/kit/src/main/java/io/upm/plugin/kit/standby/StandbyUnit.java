@@ -1,45 +1,63 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.password.PasswordHolder;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.records.standby.StandbySettings;
-import io.upm.spi.PluginException;
-import io.upm.spi.action.ActionContext;
+import io.upm.spi.engine.Account;
 import io.upm.spi.engine.EngineVersion;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
-import io.upm.spi.store.Encoding;
 import io.upm.spi.store.ObjectStore;
-import io.upm.spi.store.StoredObject;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A unit with its current instance, and its access to the bucket. */
-record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) {
-  Instant now() {
-    return agent.clock().instant();
+record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine)
+    implements PasswordHolder {
+  @Override
+  public String engineId() {
+    return engine.engine();
   }
 
-  /** A clock that was set back must not suspend periodic work. */
-  boolean hasElapsed(Duration interval, Instant since) {
-    return Duration.between(since, now()).abs().compareTo(interval) >= 0;
+  @Override
+  public LogArchiveSettings archive() {
+    return engine.archive(instance);
+  }
+
+  @Override
+  public List<Account> sharedAccounts() {
+    return engine.sharedAccounts();
+  }
+
+  @Override
+  public Optional<ServerPasswords> storedPasswords() {
+    return engine.storedPasswords();
+  }
+
+  @Override
+  public boolean enforcesSecret() {
+    return engine.enforcesSecret();
+  }
+
+  @Override
+  public boolean hasStandbyRole() {
+    return new StandbyStateFile().read(instance).filter(state -> !state.isSource()).isPresent();
+  }
+
+  StandbyRecords standbyRecords(Place set) {
+    return new StandbyRecords(records(set));
   }
 
   Optional<StandbySettings> desired() {
     return StandbyCodec.decodeSettings(instance.settings());
-  }
-
-  /** Returns the UID of the UnitSet; empty in a stored document of 0.3.0. */
-  Optional<String> setId() {
-    return StandbyCodec.decodeSetId(instance.settings());
   }
 
   /** Whether a claim means this unit's set, and not a copy with the same folder. */
@@ -52,7 +70,7 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) 
   }
 
   boolean encrypts() {
-    return engine.archive(instance).encoding(agent).key().isPresent();
+    return archive().encoding(agent).key().isPresent();
   }
 
   boolean acceptsUnauthenticated() {
@@ -78,26 +96,6 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) 
     return Place.of("source", peer.source());
   }
 
-  Place folder() {
-    if (!engine.archive(instance).isEnabled()) {
-      throw PluginException.user(
-          "This unit doesn't archive its logs, which a standby and its source need. Set spec.backup.");
-    }
-    return engine.archive(instance).backupLocation();
-  }
-
-  StandbyRecords records(Place set) {
-    return new StandbyRecords(set, engine.archive(instance).store(agent, set));
-  }
-
-  StandbyRecords ownRecords() {
-    return records(folder());
-  }
-
-  ActionContext context() {
-    return engine.archive(instance).mountedSecret(agent);
-  }
-
   /** Returns why this unit can't follow the set that wrote a manifest. */
   Optional<String> incompatibility(Place source, BackupManifest manifest) {
     if (!manifest.engine().equals(engine.engine())) {
@@ -110,47 +108,5 @@ record StandbyUnit(Instance instance, AgentContext agent, StandbyEngine engine) 
         : Optional.of(
             "spec.version: the source %s runs version %s, which version %s can't follow. Create the standby with the source's version."
                 .formatted(source, manifest.version(), instance.version()));
-  }
-
-  BackupManifest manifest(Map<String, String> values) {
-    return manifest(now(), values, /* keyId= */ "", List.of());
-  }
-
-  BackupManifest manifest(
-      Instant time, Map<String, String> values, String keyId, List<StoredObject> objects) {
-    return manifest(engine.engine(), instance, time, values, keyId, objects);
-  }
-
-  static BackupManifest manifest(
-      String engine,
-      Instance instance,
-      Instant time,
-      Map<String, String> values,
-      String keyId,
-      List<StoredObject> objects) {
-    Instance.Identity identity = instance.identity();
-    return new BackupManifest(
-        BackupManifest.FORMAT,
-        engine,
-        instance.version().toString(),
-        "standby",
-        identity.namespace(),
-        identity.set(),
-        identity.unit(),
-        time.toString(),
-        time.toString(),
-        StandbyManifests.withWriter(values),
-        Encoding.Compression.NONE,
-        keyId,
-        objects);
-  }
-
-  /** The kit's messages name the fields of a GrpcCall, so those are replaced. */
-  static String messageOf(Throwable failure) {
-    return failure instanceof PluginException
-        ? String.valueOf(failure.getMessage())
-            .replace("spec.secretRef", "spec.backup.store")
-            .replace("spec.parameters.source", "spec.standbyOf.source")
-        : failure.toString();
   }
 }

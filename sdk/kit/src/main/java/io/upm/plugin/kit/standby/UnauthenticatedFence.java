@@ -1,5 +1,6 @@
 package io.upm.plugin.kit.standby;
 
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.spi.PluginException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Accounts;
@@ -98,13 +99,8 @@ public record Upstream(
     return passwords.stream().flatMap(one -> one.password(user).stream()).distinct().toList();
   }
 
-  /** Opens a session with one password. */
-  public interface Login<S> {
-    S open(Password password) throws SQLException;
-  }
-
   /** Opens a session with the first of a user's passwords that the local server accepts. */
-  public <S> S logIn(String user, Login<S> login, Predicate<SQLException> isWrongPassword)
+  public <S> S logIn(String user, ServerPasswords.Login<S> login, Predicate<SQLException> isWrongPassword)
       throws SQLException {
     ServerPasswords.Candidates candidates = this::passwordsOf;
     return candidates.logIn(user, login, isWrongPassword);

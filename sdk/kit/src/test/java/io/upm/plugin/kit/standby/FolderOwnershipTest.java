@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.FolderGuard;
+import io.upm.plugin.kit.ownership.OwnershipAccess;
+import io.upm.plugin.kit.ownership.TakeOverFolder;
+import io.upm.plugin.kit.ownership.TakeOverFolderAtNextBackup;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.PrimaryClaim;
@@ -277,7 +282,7 @@ class FolderOwnershipTest {
     try (var agent = new StandbyAgent(original, original)) {
       var _ = agent.onProbe(original.unit().instance(), original.health);
     }
-    assertThat(FolderGuard.isRegisteredByAgent(copy.unit().folder(), actionOn(original))).isFalse();
+    assertThat(OwnershipAccess.isRegisteredByAgent(copy.unit().folder(), actionOn(original))).isFalse();
 
     backUp(original, /* isLogBackup= */ true);
     run(600, copy);
@@ -447,9 +452,8 @@ class FolderOwnershipTest {
   }
 
   private void backUp(SimulatedUnit one, boolean isLogBackup) {
-    var records = new StandbyRecords(new Place("bucket", "shop/db/"), store);
-    new ScheduledRegistration(records, one.engine, actionOn(one), one.now)
-        .requireOwnership(isLogBackup);
+    var records = new FolderRecords(new Place("bucket", "shop/db/"), store);
+    OwnershipAccess.registerForBackup(records, one.engine, actionOn(one), one.now, isLogBackup);
   }
 
   private boolean mayDelete(SimulatedUnit one) {

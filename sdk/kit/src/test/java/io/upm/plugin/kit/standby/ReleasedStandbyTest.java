@@ -6,6 +6,8 @@ import io.upm.plugin.kit.KitInstances;
 import io.upm.plugin.kit.ReleasedRecords;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.OwnershipAccess;
 import io.upm.records.standby.PrimaryClaim;
 import io.upm.records.standby.StandbyReply.Role;
 import io.upm.records.standby.StandbySettings;
@@ -41,24 +43,24 @@ class ReleasedStandbyTest {
     assertThat(decode(release, bucket, oldSource.list().claims(), StandbyManifests::decodeClaim))
         .filteredOn(PrimaryClaim::isHandover)
         .singleElement()
-        .matches(claim -> claim.epoch() == 1 && claim.names(newSource.set().toString()));
+        .matches(claim -> claim.epoch() == 1 && claim.names(newSource.records().set().toString()));
     assertThat(
             decode(
-                release, bucket, List.of(oldSource.reportFolder()), StandbyManifests::decodeReport))
+                release, bucket, List.of(oldSource.records().reportFolder()), StandbyManifests::decodeReport))
         .singleElement()
         .satisfies(report -> assertThat(report.ca().orElseThrow()).contains("BEGIN CERTIFICATE"));
     assertThat(
             decode(
                 release, bucket, newSource.list().heartbeats(), StandbyManifests::decodeHeartbeat))
         .extracting(StandbyHeartbeat::set)
-        .containsExactly(oldSource.set().toString());
+        .containsExactly(oldSource.records().set().toString());
     assertThat(
             decode(
                 release,
                 bucket,
                 newSource.list().registrations(),
-                manifest -> SetRegistration.decode(manifest.position())))
-        .allSatisfy(registration -> assertThat(registration.site()).isNotEmpty());
+                OwnershipAccess::siteOfRegistration))
+        .allSatisfy(site -> assertThat(site).isNotEmpty());
   }
 
   @ParameterizedTest
@@ -81,7 +83,7 @@ class ReleasedStandbyTest {
     var records = new ArrayList<T>();
     for (Place folder : folders) {
       BackupManifest manifest = bucket.manifest(folder.prefix()).orElseThrow();
-      assertThat(StandbyManifests.isAuthentic(folder, manifest, bucket))
+      assertThat(FolderRecords.isAuthentic(folder, manifest, bucket))
           .as("whether %s is authentic", folder)
           .isEqualTo(!release.toString().equals("0.3.0"));
       records.add(decoder.apply(manifest));

@@ -1,7 +1,10 @@
 package io.upm.plugin.kit.standby;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.ownership.OwnershipRounds;
 import io.upm.plugin.kit.standby.StandbyProgress.Phase;
+import io.upm.plugin.kit.standby.password.ServerPasswords;
 import io.upm.records.catalog.ArchiveReportCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.Password;
@@ -152,7 +155,7 @@ final class SimulatedUnit implements StandbyEngine, AgentContext {
       refusal = round.status().refusal().orElse("");
       pause = round.pause();
     } catch (PluginException e) {
-      status = Map.of(StandbyProtocol.PROBLEM, StandbyUnit.messageOf(e));
+      status = Map.of(StandbyProtocol.PROBLEM, ArchivingUnit.messageOf(e));
     }
   }
 

@@ -7,6 +7,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.manifest.SignedManifests;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.PrimaryClaim;
@@ -95,7 +96,7 @@ class StandbyAuthenticationTest {
     pair();
     bucket.publish(
         CLAIM,
-        StandbyManifests.seal(
+        FolderRecords.seal(
             new Place("bucket", "staging/" + CLAIM), claim(1), west.unit().context()));
     run(70, east);
     assertThat(east.writable).isTrue();

@@ -280,7 +280,7 @@ class StandbyRoundsTest {
   void retentionKeepsAStandbysLogsUpToALimit() {
     west.applied = 5;
     run(40, east, west);
-    StandbyRecords records = east.unit().ownRecords();
+    var records = new StandbyRecords(east.unit().ownRecords());
 
     assertThat(records.retainedStandbys(east.now.plus(Duration.ofDays(13))))
         .extracting(StandbyHeartbeat::position)

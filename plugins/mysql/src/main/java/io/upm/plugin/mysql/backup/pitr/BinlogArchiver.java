@@ -3,7 +3,7 @@ package io.upm.plugin.mysql.backup.pitr;
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.archive.LogArchiver;
 import io.upm.plugin.kit.backup.NewBackup;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.mysql.client.BackgroundWork;
 import io.upm.plugin.mysql.client.GtidSet;

@@ -4,7 +4,7 @@ import io.upm.plugin.kit.backup.AuthenticatedStore;
 import io.upm.plugin.kit.backup.DiscardBackup;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.standby.FolderGuard;
+import io.upm.plugin.kit.ownership.FolderGuard;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;

@@ -1,5 +1,6 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
+import io.upm.plugin.kit.folder.ArchivingUnit;
 import io.upm.records.standby.StandbyReply;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
@@ -17,13 +18,13 @@ import java.util.stream.Collectors;
  * Reports the passwords of UPM's accounts that a standby's Secret needs. The invariant is that it
  * reports only what the unit's own server has, however far that is behind its source.
  */
-final class AccountPasswordWatch {
+public final class AccountPasswordWatch {
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
   /** After this time, only a password that may have been revoked delays a promotion. */
   private static final Duration SECRET_TIMEOUT = Duration.ofMinutes(1);
 
-  private final SourceWatch source;
+  private final SharedPasswords source;
   private Map<String, String> inServer = Map.of();
   private Set<String> unknownInServer = Set.of();
   private Set<Password> secretBeforeWait = Set.of();
@@ -32,7 +33,7 @@ final class AccountPasswordWatch {
   private Instant lastCheck = Instant.EPOCH;
   private Optional<Instant> awaitedSince = Optional.empty();
 
-  AccountPasswordWatch(SourceWatch source) {
+  public AccountPasswordWatch(SharedPasswords source) {
     this.source = source;
   }
 
@@ -42,7 +43,7 @@ final class AccountPasswordWatch {
             .formatted(user));
   }
 
-  void report(StandbyUnit unit, StandbyReply.Draft status) {
+  public void report(PasswordHolder unit, StandbyReply.Draft status) {
     // A difference from before the last logs would set back a Secret that another unit has updated.
     if (unit.hasElapsed(CHECK_INTERVAL, lastCheck) || !differingFromSecret(unit).isEmpty()) {
       check(unit, status);
@@ -57,20 +58,20 @@ final class AccountPasswordWatch {
               "Its data has other passwords than its Secret. UPM updates a Secret that it has generated; copy the source's values into your own.");
     }
     source
-        .passwordsFailure()
+        .readFailure()
         .or(() -> mismatch)
         .ifPresent(notice -> status.notice = Optional.of(notice));
   }
 
-  private Map<String, String> differingFromSecret(StandbyUnit unit) {
+  private Map<String, String> differingFromSecret(PasswordHolder unit) {
     return SharedPasswords.differing(inServer, unit.agent().accounts()::desired);
   }
 
   /** Whether the unit could take over without changing a password. */
-  boolean usesCurrentPasswords(StandbyUnit unit) {
-    Map<String, String> published = source.passwords().current();
+  public boolean usesCurrentPasswords(PasswordHolder unit) {
+    Map<String, String> published = source.current();
     // Without a common key, only the data shows that the Secret is stale.
-    return source.passwordsFailure().isEmpty()
+    return source.readFailure().isEmpty()
         && (published.isEmpty()
             ? mismatch.isEmpty()
             : SharedPasswords.differing(published, unit.agent().accounts()).isEmpty());
@@ -80,10 +81,10 @@ final class AccountPasswordWatch {
    * Whether the unit's release must wait for its Secret. The last logs may have changed a password,
    * and a primary would set it back to the Secret's.
    */
-  boolean awaitsSecret(StandbyUnit unit, StandbyReply.Draft status) {
+  public boolean awaitsSecret(PasswordHolder unit, StandbyReply.Draft status) {
     boolean isChecked = check(unit, status);
     report(unit, status);
-    boolean isEnforced = unit.engine().enforcesSecret();
+    boolean isEnforced = unit.enforcesSecret();
     if (isChecked && agreesWithServer(unit) && (!isEnforced || unknownInServer.isEmpty())) {
       return false;
     }
@@ -108,7 +109,7 @@ final class AccountPasswordWatch {
   }
 
   /** Returns the accounts whose password in the Secret may be older than that in the data. */
-  private List<String> staleAccounts(StandbyUnit unit) {
+  private List<String> staleAccounts(PasswordHolder unit) {
     return SharedPasswords.inUse(unit).keySet().stream()
         .filter(user -> inSecret(unit, user).filter(own -> mayBeRevoked(user, own)).isPresent())
         .sorted()
@@ -122,27 +123,27 @@ final class AccountPasswordWatch {
     }
     return inServer.containsKey(user)
         ? !own.reveal().equals(inServer.get(user))
-            && !own.reveal().equals(source.passwords().current().get(user))
+            && !own.reveal().equals(source.current().get(user))
         : unknownInServer.contains(user);
   }
 
-  private static Optional<Password> inSecret(StandbyUnit unit, String user) {
+  private static Optional<Password> inSecret(PasswordHolder unit, String user) {
     return unit.agent().accounts().desired(user);
   }
 
-  private boolean agreesWithServer(StandbyUnit unit) {
+  private boolean agreesWithServer(PasswordHolder unit) {
     return SharedPasswords.differing(inServer, unit.agent().accounts()).isEmpty();
   }
 
   /** Returns whether the server has answered. */
-  private boolean check(StandbyUnit unit, StandbyReply.Draft status) {
+  private boolean check(PasswordHolder unit, StandbyReply.Draft status) {
     lastCheck = unit.now();
-    Optional<ServerPasswords> server = unit.engine().storedPasswords();
+    Optional<ServerPasswords> server = unit.storedPasswords();
     if (server.isEmpty()) {
-      inServer = source.passwords().current();
+      inServer = source.current();
       return true;
     }
-    var lookup = new PasswordLookup(unit, server.get(), source.passwords().history(unit));
+    var lookup = new PasswordLookup(unit, server.get(), source.history(unit));
     Set<String> accounts = SharedPasswords.inUse(unit).keySet();
     List<Object> inputs =
         List.of(status.position, accounts.stream().map(lookup::passwordsOf).toList());
@@ -160,11 +161,11 @@ final class AccountPasswordWatch {
                   password -> inServer.put(user, password.reveal()),
                   () -> {
                     unknownInServer.add(user);
-                    mismatch = Optional.of(StandbyUnit.messageOf(unknownPassword(user)));
+                    mismatch = Optional.of(ArchivingUnit.messageOf(unknownPassword(user)));
                   }));
     } catch (PluginException e) {
       unknownInServer = accounts;
-      mismatch = Optional.of(StandbyUnit.messageOf(e));
+      mismatch = Optional.of(ArchivingUnit.messageOf(e));
       if (e.kind() != PluginException.Kind.USER) {
         checkedInputs = List.of();
         return false;

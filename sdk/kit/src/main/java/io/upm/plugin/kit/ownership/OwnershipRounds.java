@@ -1,80 +1,102 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
+import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link FolderOwnership} of a unit's current folder within its {@link StandbyRounds}. A
+ * Runs the {@link FolderOwnership} of a unit's current folder within its agent's rounds. A
  * failure keeps the last result, and doesn't fail the round. Under a runtime that names neither set
  * nor cluster, a unit doesn't register, and may write.
  */
-final class OwnershipRounds {
+public final class OwnershipRounds {
   private static final Logger LOG = LoggerFactory.getLogger(OwnershipRounds.class);
 
+  private final Predicate<Instance> isUsedVolume;
   private Optional<FolderOwnership> current = Optional.empty();
   private Instant lastListing = Instant.EPOCH;
   private volatile Optional<String> conflict = Optional.empty();
   private volatile boolean mayWrite = true;
 
+  /**
+   * Creates the rounds of one agent.
+   *
+   * @param isUsedVolume whether an earlier round has stored the set's role on the volume. It must
+   *     not become true between the start of the first round and {@link #begin}
+   */
+  public OwnershipRounds(Predicate<Instance> isUsedVolume) {
+    this.isUsedVolume = isUsedVolume;
+  }
+
+  /** Leaves the registration to the backups of a unit that doesn't archive its logs. */
+  public static void leaveToBackups(Instance instance) {
+    RegistrationFile.delete(instance);
+  }
+
   /** Begins each round. It sends no request. */
-  void begin(StandbyUnit unit) {
+  public void begin(ArchivingUnit unit) {
     Optional<String> site =
         RegistrationReader.siteOf(unit.instance())
-            .filter(_ -> unit.engine().archive(unit.instance()).isEnabled());
+            .filter(_ -> unit.archive().isEnabled());
     if (site.isEmpty() || current.filter(one -> one.isFor(unit, site.get())).isEmpty()) {
-      current = site.map(name -> new FolderOwnership(unit, name));
+      current = site.map(name -> new FolderOwnership(unit, name, isUsedVolume));
       lastListing = Instant.EPOCH;
       report(unit);
     }
   }
 
-  boolean mayWrite() {
+  public boolean mayWrite() {
     return mayWrite;
   }
 
-  boolean isCopy() {
+  public boolean isCopy() {
     return current.filter(FolderOwnership::isCopy).isPresent();
   }
 
-  Optional<String> conflict() {
+  public Optional<String> conflict() {
     return conflict;
   }
 
-  void run(StandbyUnit unit, StandbyState state, OwnFolderWatch.View folder) {
+  /** Runs with the registrations of a listing that the round has needed anyway. */
+  public void run(ArchivingUnit unit, Optional<SourceEpoch> epoch, Instant listedAt, List<Place> listed) {
     attempt(
         unit,
         ownership -> {
-          if (!folder.time().equals(lastListing)) {
+          if (!listedAt.equals(lastListing)) {
             try {
-              ownership.observe(unit, folder.registrations());
+              ownership.observe(unit, listed);
             } catch (PluginException outdatedListing) {
               ownership.list(unit);
             }
-            lastListing = folder.time();
+            lastListing = listedAt;
           }
-          ownership.update(unit, state);
+          ownership.update(unit, epoch);
         });
   }
 
   /** Runs with a listing of its own, which only an owner limits to an interval. */
-  void runEvery(Duration interval, StandbyUnit unit, StandbyState state) {
+  public void runEvery(Duration interval, ArchivingUnit unit, Optional<SourceEpoch> epoch) {
     if (!mayWrite || unit.hasElapsed(interval, lastListing)) {
       attempt(
           unit,
           ownership -> {
             ownership.list(unit);
-            ownership.update(unit, state);
+            ownership.update(unit, epoch);
             lastListing = unit.now();
           });
     }
   }
 
-  void takeOver(StandbyUnit unit, long epoch) {
+  public void takeOver(ArchivingUnit unit, long epoch) {
     begin(unit);
     current.ifPresentOrElse(
         ownership -> ownership.takeOver(unit, epoch),
@@ -82,7 +104,7 @@ final class OwnershipRounds {
     report(unit);
   }
 
-  private void attempt(StandbyUnit unit, Consumer<FolderOwnership> work) {
+  private void attempt(ArchivingUnit unit, Consumer<FolderOwnership> work) {
     try {
       current.ifPresent(work);
     } catch (PluginException e) {
@@ -91,7 +113,7 @@ final class OwnershipRounds {
     report(unit);
   }
 
-  private void report(StandbyUnit unit) {
+  private void report(ArchivingUnit unit) {
     mayWrite = current.map(FolderOwnership::mayWrite).orElse(true);
     conflict = current.flatMap(ownership -> ownership.conflict(unit));
   }

@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.records.standby.FolderCodec;
 import io.upm.spi.action.ActionContext;
@@ -10,13 +10,18 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Makes a set the owner of its backup folder, whichever set has owned it so far. */
-public record TakeOverFolder(Supplier<StandbyAgent> standby)
+public record TakeOverFolder(Supplier<Registrar> registrar)
     implements AgentAction<TakeOverFolder.Parameters> {
   static final String NAME = FolderCodec.TAKE_OVER_ACTION;
   static final ActionDescriptor<Parameters> DESCRIPTOR =
       new ActionDescriptor<>(NAME, Parameters.class, true, ActionDescriptor.Engine.ANY, false);
   static final String DESCRIPTION =
       "Makes this set the owner of its backup folder. A set in another cluster with the same folder stops archiving and taking backups.";
+
+  /** Runs a unit's {@link OwnershipRounds}, as a {@code StandbyAgent} does. */
+  public interface Registrar {
+    void takeOverFolder(Instance instance);
+  }
 
   /** The action has no parameters. */
   public record Parameters() {}
@@ -33,7 +38,7 @@ public record TakeOverFolder(Supplier<StandbyAgent> standby)
 
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
-    standby.get().takeOverFolder(context.instance());
+    registrar.get().takeOverFolder(context.instance());
     return resultFor(context.instance());
   }
 

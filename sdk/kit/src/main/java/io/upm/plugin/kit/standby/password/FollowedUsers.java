@@ -1,5 +1,6 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.records.standby.PasswordQuery;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,17 +14,15 @@ import java.util.Map;
 final class FollowedUsers {
   private FollowedUsers() {}
 
-  static synchronized boolean contains(StandbyUnit unit, PasswordQuery user) {
+  static synchronized boolean contains(PasswordHolder unit, PasswordQuery user) {
     return read(unit).containsKey(keyOf(user));
   }
 
   /** Notes that the data has a user. Once the set is the primary, that user is its own. */
-  static synchronized void onFound(StandbyUnit unit, PasswordQuery user) {
+  static synchronized void onFound(PasswordHolder unit, PasswordQuery user) {
     var users = new HashMap<>(read(unit));
-    boolean isSource =
-        new StandbyStateFile().read(unit.instance()).stream().allMatch(StandbyState::isSource);
     boolean hasChanged =
-        isSource ? users.remove(keyOf(user)) != null : users.put(keyOf(user), "seen") == null;
+        unit.hasStandbyRole() ? users.put(keyOf(user), "seen") == null : users.remove(keyOf(user)) != null;
     if (hasChanged) {
       PropertyFiles.write(file(unit), users);
     }
@@ -33,11 +32,11 @@ final class FollowedUsers {
     return user.user() + "@" + user.host();
   }
 
-  private static Map<String, String> read(StandbyUnit unit) {
+  private static Map<String, String> read(PasswordHolder unit) {
     return Files.exists(file(unit)) ? PropertyFiles.read(file(unit)) : Map.of();
   }
 
-  private static Path file(StandbyUnit unit) {
+  private static Path file(PasswordHolder unit) {
     return unit.instance().layout().data().resolve("standby-users.properties");
   }
 }

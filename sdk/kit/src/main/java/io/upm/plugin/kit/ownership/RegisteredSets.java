@@ -1,6 +1,6 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
-import io.upm.plugin.kit.standby.SetRegistration.State;
+import io.upm.plugin.kit.ownership.SetRegistration.State;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

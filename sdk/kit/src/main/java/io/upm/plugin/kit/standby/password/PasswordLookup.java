@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
 import io.upm.records.standby.PasswordQuery;
 import io.upm.records.standby.PasswordQueryCodec;
@@ -14,18 +14,26 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds out which of the passwords that a unit knows are those of its data. */
-record PasswordLookup(StandbyUnit unit, ServerPasswords server, PasswordHistory history)
-    implements ServerPasswords.Candidates {
+public final class PasswordLookup implements ServerPasswords.Candidates {
+  private final PasswordHolder unit;
+  private final ServerPasswords server;
+  private final PasswordHistory history;
+
+  PasswordLookup(PasswordHolder unit, ServerPasswords server, PasswordHistory history) {
+    this.unit = unit;
+    this.server = server;
+    this.history = history;
+  }
+
 
   /** Serves the runtime's query about a declared user. */
-  static Map<String, String> serve(StandbyUnit unit, PasswordQuery query, Instant dataUntil) {
+  public static Map<String, String> serve(PasswordHolder unit, PasswordQuery query, Instant dataUntil) {
     if (query.purpose() == PasswordQuery.Purpose.SHARE) {
       PasswordHistoryFile.add(
           unit, PasswordHistory.of(Map.of(query.user(), query.password().reveal()), unit.now()));
       return Map.of();
     }
-    return unit.engine()
-        .storedPasswords()
+    return unit.storedPasswords()
         .map(server -> new PasswordLookup(unit, server, PasswordHistoryFile.read(unit)))
         .map(lookup -> PasswordQueryCodec.encodeAnswer(lookup.check(query, dataUntil)))
         .orElse(Map.of());

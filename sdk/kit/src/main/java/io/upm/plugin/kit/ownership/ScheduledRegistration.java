@@ -1,8 +1,10 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.FileWork;
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.standby.SetRegistration.Cadence;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.SetRegistration.Cadence;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
@@ -22,7 +24,7 @@ import java.util.function.Supplier;
  * a backup, so each backup takes one step of {@link DecideOwnership}.
  */
 record ScheduledRegistration(
-    StandbyRecords records, String engine, ActionContext context, Instant now) {
+    FolderRecords records, String engine, ActionContext context, Instant now) {
   /** A forgotten request must not take the folder from a later owner. */
   private static final Duration REQUEST_LIFETIME = Duration.ofDays(1);
 
@@ -84,7 +86,7 @@ record ScheduledRegistration(
   }
 
   private SetRegistration publish(SetRegistration record, List<Place> listed) {
-    records.publish(record, engine, context);
+    record.publish(records, engine, context);
     FolderOwnership.removeOutdated(records, site(), listed);
     return record;
   }

@@ -1,13 +1,13 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
-import io.upm.plugin.kit.standby.TakeOverFolder.Parameters;
+import io.upm.plugin.kit.ownership.TakeOverFolder.Parameters;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import java.time.InstantSource;
 
-/** The action {@link TakeOverFolder} for an engine that has no {@link StandbyAgent}. */
+/** The action {@link TakeOverFolder} for an engine that has no {@code StandbyAgent}. */
 public record TakeOverFolderAtNextBackup(InstantSource clock) implements AgentAction<Parameters> {
   @Override
   public ActionDescriptor<Parameters> descriptor() {

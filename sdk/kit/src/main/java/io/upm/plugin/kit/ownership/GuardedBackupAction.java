@@ -1,7 +1,8 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.backup.BackupAction;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.engine.EngineDescriptor;
 import io.upm.spi.store.ObjectStore;
@@ -30,7 +31,7 @@ public abstract class GuardedBackupAction<P extends Record> extends BackupAction
     if (FolderGuard.isRegisteredByAgent(set, context)) {
       new FolderGuard().awaitBackup(set, store, context, clock());
     } else if (RegistrationReader.siteOf(context.instance()).isPresent()) {
-      var records = StandbyRecords.forAction(set, store.get());
+      var records = FolderRecords.forAction(set, store.get());
       new ScheduledRegistration(records, engine, context, clock().instant())
           .requireOwnership(isLogBackup());
     }

@@ -1,7 +1,7 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.standby.SetRegistration.Cadence;
+import io.upm.plugin.kit.ownership.SetRegistration.Cadence;
 import io.upm.spi.instance.Instance;
 import java.time.Duration;
 

@@ -1,8 +1,5 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit;
 
-import io.upm.plugin.kit.Directories;
-import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.kit.OwnerOnly;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +10,10 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /** Stores string maps in files that only their owner can read. */
-final class PropertyFiles {
+public final class PropertyFiles {
   private PropertyFiles() {}
 
-  static Map<String, String> read(Path file) {
+  public static Map<String, String> read(Path file) {
     var properties = new Properties();
     FileWork.run(
         file + " can't be read", () -> properties.load(new StringReader(Files.readString(file))));
@@ -24,7 +21,7 @@ final class PropertyFiles {
         .collect(Collectors.toMap(name -> name, properties::getProperty));
   }
 
-  static void write(Path file, Map<String, String> values) {
+  public static void write(Path file, Map<String, String> values) {
     var properties = new Properties();
     values.forEach(properties::setProperty);
     FileWork.run(

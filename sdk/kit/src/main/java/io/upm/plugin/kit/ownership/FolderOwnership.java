@@ -1,24 +1,26 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.backup.Place;
-import io.upm.plugin.kit.standby.SetRegistration.Cadence;
-import io.upm.plugin.kit.standby.SetRegistration.State;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.SetRegistration.Cadence;
+import io.upm.plugin.kit.ownership.SetRegistration.State;
 import io.upm.records.standby.FolderCodec;
-import io.upm.records.standby.PrimaryClaim;
 import io.upm.spi.PluginException;
+import io.upm.spi.instance.Instance;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a set registered in one folder, as {@link DecideOwnership} says. It uses the listings that
- * the {@link StandbyRounds} need anyway, and lists again only before it writes.
+ * the agent's rounds need anyway, and lists again only before it writes.
  */
 final class FolderOwnership {
   /** A standby lists every ten minutes, and a copy renews its record every five. */
@@ -49,14 +51,13 @@ final class FolderOwnership {
   private long checkedEpoch;
   private long promotedEpoch;
 
-  /** It must be created before the first write of the {@link StandbyStateFile}. */
-  FolderOwnership(StandbyUnit unit, String site) {
+  FolderOwnership(ArchivingUnit unit, String site, Predicate<Instance> isUsedVolume) {
     Optional<RegistrationFile> previous =
         RegistrationFile.read(unit.instance()).filter(one -> one.endpoint().equals(endpoint(unit)));
     Optional<Instant> usedSince =
         FolderCodec.decodeUnitCreation(unit.instance().settings())
             .filter(created ->
-                StandbyStateFile.exists(unit.instance())
+                isUsedVolume.test(unit.instance())
                     && !RegistrationFile.exists(unit.instance())
                     && unit.hasElapsed(MIN_AGE_AT_UPGRADE, created));
     file =
@@ -73,11 +74,11 @@ final class FolderOwnership {
     file.write(unit.instance());
   }
 
-  private static String endpoint(StandbyUnit unit) {
-    return unit.engine().archive(unit.instance()).endpoint();
+  private static String endpoint(ArchivingUnit unit) {
+    return unit.archive().endpoint();
   }
 
-  boolean isFor(StandbyUnit unit, String site) {
+  boolean isFor(ArchivingUnit unit, String site) {
     return file.site().equals(site) && file.folder().equals(unit.folder());
   }
 
@@ -91,7 +92,7 @@ final class FolderOwnership {
   }
 
   /** Reads the records of a new listing. */
-  void observe(StandbyUnit unit, List<Place> registrations) {
+  void observe(ArchivingUnit unit, List<Place> registrations) {
     RegisteredSets found = reader.read(unit.ownRecords(), registrations, unit.context());
     var seen = new HashMap<SetRegistration, Instant>();
     found
@@ -104,17 +105,17 @@ final class FolderOwnership {
     remember(unit, sets().own());
   }
 
-  void list(StandbyUnit unit) {
+  void list(ArchivingUnit unit) {
     observe(unit, unit.ownRecords().listRegistrations());
   }
 
   /** Writes the record that is due after the last observation. */
-  void update(StandbyUnit unit, StandbyState state) {
+  void update(ArchivingUnit unit, Optional<SourceEpoch> epoch) {
     if (!sets().is(State.WAITING) || unit.hasElapsed(MAX_PAUSE, lastUpdate)) {
       waitingSince = unit.now();
     }
     lastUpdate = unit.now();
-    checkPromotion(unit, state);
+    epoch.ifPresent(one -> checkPromotion(unit, one));
     if (next(unit).isPresent()) {
       // Another unit of this set may have written since the last listing.
       list(unit);
@@ -127,7 +128,7 @@ final class FolderOwnership {
   }
 
   /** An owner has no record if it is hibernated since 0.3.0, or the bucket has expired that. */
-  private boolean followsUnregisteredSet(StandbyUnit unit) {
+  private boolean followsUnregisteredSet(ArchivingUnit unit) {
     return sets().own().isEmpty()
         && sets().owner().isEmpty()
         && file.usedSince().isEmpty()
@@ -136,13 +137,13 @@ final class FolderOwnership {
             .isPresent();
   }
 
-  void takeOver(StandbyUnit unit, long epoch) {
+  void takeOver(ArchivingUnit unit, long epoch) {
     list(unit);
     publish(unit, decide(unit).takeOver(epoch));
   }
 
   /** Returns the warning for a set that doesn't have its folder to itself. */
-  Optional<String> conflict(StandbyUnit unit) {
+  Optional<String> conflict(ArchivingUnit unit) {
     var advice = new FolderAdvice(file.folder(), unit.instance().identity());
     if (stored.isEmpty()) {
       return Optional.empty();
@@ -156,13 +157,13 @@ final class FolderOwnership {
         .or(() -> Optional.of(advice.forPausedRetention()).filter(_ -> needsConfirmation(unit)));
   }
 
-  private boolean needsConfirmation(StandbyUnit unit) {
+  private boolean needsConfirmation(ArchivingUnit unit) {
     return !sets().mayDelete()
         && sets().own().flatMap(SetRegistration::unconfirmedSince).stream()
             .allMatch(since -> unit.hasElapsed(CONFIRMATION_GRACE_PERIOD, since));
   }
 
-  private Optional<SetRegistration> findLive(StandbyUnit unit, List<SetRegistration> records) {
+  private Optional<SetRegistration> findLive(ArchivingUnit unit, List<SetRegistration> records) {
     return records.stream()
         .filter(one -> sets().own().stream().noneMatch(own -> own.replaces(one)))
         .filter(one -> !unit.setId().equals(Optional.of(one.setId())))
@@ -170,7 +171,7 @@ final class FolderOwnership {
         .findFirst();
   }
 
-  private Optional<SetRegistration> next(StandbyUnit unit) {
+  private Optional<SetRegistration> next(ArchivingUnit unit) {
     DecideOwnership decide = decide(unit);
     if (decide.isNewEpoch(promotedEpoch)) {
       return Optional.of(decide.takeOver(promotedEpoch));
@@ -185,35 +186,27 @@ final class FolderOwnership {
   }
 
   /** A snapshot has the state of a promoted set too, so only the id in the claim proves it. */
-  private void checkPromotion(StandbyUnit unit, StandbyState state) {
-    if (!state.isSource()
-        || state.epoch() <= checkedEpoch
+  private void checkPromotion(ArchivingUnit unit, SourceEpoch epoch) {
+    if (epoch.number() <= checkedEpoch
         || sets().others().isEmpty()
-        || !decide(unit).isNewEpoch(state.epoch())
+        || !decide(unit).isNewEpoch(epoch.number())
         || !unit.hasElapsed(CLAIM_RETRY_INTERVAL, lastClaimFailure)) {
       return;
     }
     try {
-      Stream<PrimaryClaim> published =
-          state.peer().stream()
-              .map(peer -> new RecordReader(unit, StandbyUnit.folderOf(peer)).newestClaim());
-      if (Stream.concat(state.unpublished().stream(), published)
-          .anyMatch(claim ->
-              claim.epoch() == state.epoch()
-                  && unit.setId().isPresent()
-                  && claim.setId().equals(unit.setId()))) {
-        promotedEpoch = state.epoch();
+      if (epoch.isClaimedBySet().getAsBoolean()) {
+        promotedEpoch = epoch.number();
       }
-      checkedEpoch = state.epoch();
+      checkedEpoch = epoch.number();
     } catch (PluginException e) {
       lastClaimFailure = unit.now();
       LOG.warn("The claim of this set's promotion can't be read: {}", e.getMessage());
     }
   }
 
-  private void publish(StandbyUnit unit, SetRegistration record) {
-    StandbyRecords records = unit.ownRecords();
-    records.publish(record, unit.engine().engine(), unit.context());
+  private void publish(ArchivingUnit unit, SetRegistration record) {
+    FolderRecords records = unit.ownRecords();
+    record.publish(records, unit.engineId(), unit.context());
     remember(unit, Optional.of(record));
     if (sets().foreign().findAny().isPresent()) {
       attempt(() -> records.announce(unit));
@@ -223,15 +216,15 @@ final class FolderOwnership {
   }
 
   /** The site's last listed record stays, because a reader may just have listed it too. */
-  static void removeOutdated(StandbyRecords records, String site, List<Place> listed) {
+  static void removeOutdated(FolderRecords records, String site, List<Place> listed) {
     List<Place> earlier = ofSite(site, listed);
     attempt(() -> earlier.stream().limit(Math.max(0, earlier.size() - 1)).forEach(records::remove));
   }
 
   /** Ends the owner's warning as soon as a copy has got its own folder. */
-  private void withdraw(StandbyUnit unit, Place folder) {
+  private void withdraw(ArchivingUnit unit, Place folder) {
     attempt(() -> {
-      StandbyRecords records = unit.records(folder);
+      FolderRecords records = unit.records(folder);
       ofSite(file.site(), records.listRegistrations()).forEach(records::remove);
       records.announce(unit);
     });
@@ -251,7 +244,7 @@ final class FolderOwnership {
         .toList();
   }
 
-  private void remember(StandbyUnit unit, Optional<SetRegistration> own) {
+  private void remember(ArchivingUnit unit, Optional<SetRegistration> own) {
     if (!own.equals(file.own())) {
       file = file.withOwn(own);
       file.write(unit.instance());
@@ -262,7 +255,7 @@ final class FolderOwnership {
     return stored.orElseThrow().withRemembered(file.own());
   }
 
-  private DecideOwnership decide(StandbyUnit unit) {
+  private DecideOwnership decide(ArchivingUnit unit) {
     return new DecideOwnership(
         sets(), file.site(), unit.setId().orElse(""), Cadence.CONTINUOUS, unit.now());
   }

@@ -1,10 +1,11 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.archive.LogArchiveSettings;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
-import io.upm.plugin.kit.standby.SetRegistration.Cadence;
-import io.upm.plugin.kit.standby.SetRegistration.State;
+import io.upm.plugin.kit.folder.FolderRecords;
+import io.upm.plugin.kit.ownership.SetRegistration.Cadence;
+import io.upm.plugin.kit.ownership.SetRegistration.State;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -45,7 +46,7 @@ public final class FolderGuard {
       return;
     }
     Place folder = settings.backupLocation();
-    var records = new StandbyRecords(folder, settings.store(agent));
+    var records = new FolderRecords(folder, settings.store(agent));
     RegisteredSets sets = read(records, settings.mountedSecret(agent));
     if (!sets.mayWrite()) {
       throw PluginException.user("this set doesn't own the backup folder " + folder);
@@ -62,7 +63,7 @@ public final class FolderGuard {
    */
   void awaitBackup(
       Place folder, Supplier<ObjectStore> bucket, ActionContext context, InstantSource clock) {
-    var records = StandbyRecords.forAction(folder, bucket.get());
+    var records = FolderRecords.forAction(folder, bucket.get());
     Instant deadline = clock.instant().plus(Cadence.CONTINUOUS.answerTimeout().multipliedBy(2));
     for (RegisteredSets sets = read(records, context);
         !sets.mayWrite();
@@ -98,7 +99,7 @@ public final class FolderGuard {
   }
 
   private void checkDeletionIn(Place folder, ObjectStore store, ActionContext context) {
-    var records = StandbyRecords.forAction(folder, store);
+    var records = FolderRecords.forAction(folder, store);
     RegisteredSets sets = read(records, context);
     if (!sets.mayDelete()) {
       var unit = context.instance().identity();
@@ -112,10 +113,19 @@ public final class FolderGuard {
     }
   }
 
-  private synchronized RegisteredSets read(StandbyRecords records, ActionContext secret) {
+  private synchronized RegisteredSets read(FolderRecords records, ActionContext secret) {
     return reader
         .read(records, records.listRegistrations(), secret)
         .withRemembered(remembered(records.set(), secret).flatMap(RegistrationFile::own));
+  }
+
+  /** Returns the id of the set that owns a folder, if its ownership is confirmed. */
+  public static Optional<String> confirmedOwnerOf(FolderRecords records, ActionContext secret) {
+    return new RegistrationReader()
+        .read(records, records.listRegistrations(), secret)
+        .owner()
+        .filter(SetRegistration::isConfirmedOwner)
+        .map(SetRegistration::setId);
   }
 
   /** Whether the unit's {@link OwnershipRounds} keep it registered in a folder. */

@@ -1,11 +1,15 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.spi.Password;
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.Accounts;
 import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
@@ -26,8 +30,8 @@ import java.util.function.Function;
  * UPM's accounts, and the {@link PasswordHistory}. They are encrypted with the key in the store's
  * Secret, and aren't shared without one.
  */
-final class SharedPasswords {
-  static final String OBJECT = "passwords";
+public final class SharedPasswords {
+  public static final String OBJECT = "passwords";
 
   /** Keeps the checksum in the manifest from confirming a guess. No user has this name. */
   private static final String SALT = "/salt";
@@ -39,18 +43,19 @@ final class SharedPasswords {
   private Map<String, String> passwords = Map.of();
   private List<StoredObject> objects = List.of();
   private String keyId = "";
+  private Optional<String> readFailure = Optional.empty();
 
-  /** Returns a report with the unit's passwords, which it uploads if they have changed. */
-  SourceReport attachTo(StandbyUnit unit, Instant time, Map<String, String> values) {
+  /** Returns the manifest of a report with the unit's passwords, which it uploads if they have changed. */
+  public BackupManifest attachTo(PasswordHolder unit, Instant time, Map<String, String> values) {
     Optional<EncryptionKey> key = Place.encryptionKey(unit.context());
     Map<String, String> current = inUse(unit);
-    PasswordHistory known = remember(unit);
+    PasswordHistory known = addToHistory(unit);
     if (key.isEmpty()) {
       objects = List.of();
     } else if (!current.equals(passwords)
         || !known.equals(history)
         || !key.get().id().equals(keyId)) {
-      StandbyRecords records = unit.ownRecords();
+      FolderRecords records = unit.ownRecords();
       var salted = new HashMap<>(current);
       salted.put(SALT, UUID.randomUUID().toString());
       salted.put(HISTORY, known.text());
@@ -75,28 +80,48 @@ final class SharedPasswords {
     passwords = current;
     history = known;
     keyId = key.map(EncryptionKey::id).orElse("");
-    return new SourceReport(unit.manifest(time, values, keyId, objects));
+    return unit.manifest(time, values, keyId, objects);
   }
 
   /** Records a source's passwords, because a later standby may be seeded from today's backup. */
-  static PasswordHistory remember(StandbyUnit unit) {
+  public static void remember(PasswordHolder unit) {
+    addToHistory(unit);
+  }
+
+  private static PasswordHistory addToHistory(PasswordHolder unit) {
     return PasswordHistoryFile.add(unit, PasswordHistory.of(inUse(unit), unit.now()));
   }
 
   /** Makes the next report upload them again. */
-  void forgetUpload() {
+  public void forgetUpload() {
     keyId = "";
   }
 
   /** Whether a source's passwords have changed since its last report. */
-  boolean areOutdated(StandbyUnit unit) {
+  public boolean areOutdated(PasswordHolder unit) {
     return !inUse(unit).equals(passwords)
-        || !remember(unit).firstSeen().keySet().equals(history.firstSeen().keySet());
+        || !addToHistory(unit).firstSeen().keySet().equals(history.firstSeen().keySet());
+  }
+
+  /** The logs are readable without the passwords, which a lifecycle rule may have expired. */
+  public void read(PasswordHolder unit, Place source, BackupManifest report) {
+    try {
+      download(unit, unit.records(source), report);
+      readFailure = Optional.empty();
+    } catch (PluginException e) {
+      readFailure =
+          Optional.of(
+              "The source's passwords can't be read until it publishes them again: "
+                  + ArchivingUnit.messageOf(e));
+    }
+  }
+
+  Optional<String> readFailure() {
+    return readFailure;
   }
 
   /** Downloads a report's passwords if they have changed, and this unit has their key. */
-  void read(StandbyUnit unit, StandbyRecords source, SourceReport report) {
-    BackupManifest manifest = report.manifest();
+  private void download(PasswordHolder unit, FolderRecords source, BackupManifest manifest) {
     if (manifest.objects().isEmpty()
         || Place.decryptionKey(manifest.keyId(), unit.context()).isEmpty()) {
       passwords = Map.of();
@@ -122,7 +147,7 @@ final class SharedPasswords {
   }
 
   /** Returns all passwords that a standby's unit knows, also while the bucket is unreachable. */
-  PasswordHistory history(StandbyUnit unit) {
+  PasswordHistory history(PasswordHolder unit) {
     if (history.firstSeen().isEmpty()) {
       history = PasswordHistoryFile.read(unit);
     }
@@ -130,7 +155,7 @@ final class SharedPasswords {
   }
 
   /** Returns the source's current passwords, then this unit's, and then earlier ones. */
-  List<Accounts> candidates(StandbyUnit unit) {
+  public List<Accounts> candidates(PasswordHolder unit) {
     Map<String, String> shared = passwords;
     Accounts own = unit.agent().accounts();
     var candidates = new ArrayList<Accounts>();
@@ -163,9 +188,9 @@ final class SharedPasswords {
     return differing;
   }
 
-  static Map<String, String> inUse(StandbyUnit unit) {
+  static Map<String, String> inUse(PasswordHolder unit) {
     var current = new HashMap<String, String>();
-    unit.engine().sharedAccounts().stream()
+    unit.sharedAccounts().stream()
         .map(unit.instance()::user)
         .filter(user -> !user.isEmpty())
         .forEach(user ->
@@ -176,7 +201,7 @@ final class SharedPasswords {
     return current;
   }
 
-  private static <T> T withPrivateFile(StandbyUnit unit, Function<Path, T> use) {
+  private static <T> T withPrivateFile(PasswordHolder unit, Function<Path, T> use) {
     return FileWork.get(
         "the passwords can't be transferred",
         () -> {

@@ -1,7 +1,7 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
-import io.upm.plugin.kit.standby.SetRegistration.Cadence;
-import io.upm.plugin.kit.standby.SetRegistration.State;
+import io.upm.plugin.kit.ownership.SetRegistration.Cadence;
+import io.upm.plugin.kit.ownership.SetRegistration.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

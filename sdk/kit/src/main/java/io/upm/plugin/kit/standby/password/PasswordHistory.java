@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
 import io.upm.spi.Password;
 import java.net.URLDecoder;

@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
 import io.upm.spi.Password;
 import io.upm.spi.instance.Instance;
@@ -19,13 +19,18 @@ public interface ServerPasswords {
    */
   record UserAtHost(String name, String host) {}
 
+  /** Opens a session with one password. */
+  interface Login<S> {
+    S open(Password password) throws SQLException;
+  }
+
   /** The passwords that a user may have, the likeliest first. */
   interface Candidates {
     List<Password> passwordsOf(String user);
 
     /** Opens a session with the first of a user's passwords that the local server accepts. */
     default <S> S logIn(
-        String user, Upstream.Login<S> login, Predicate<SQLException> isWrongPassword)
+        String user, Login<S> login, Predicate<SQLException> isWrongPassword)
         throws SQLException {
       for (Password password : passwordsOf(user)) {
         try {

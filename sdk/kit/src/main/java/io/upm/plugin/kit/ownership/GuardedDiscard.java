@@ -1,4 +1,4 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.spi.action.ActionContext;

@@ -1,7 +1,8 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.standby.password;
 
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.ArchivingUnit;
 import io.upm.spi.PluginException;
 import io.upm.spi.store.EncryptionKey;
 import java.io.IOException;
@@ -43,14 +44,14 @@ final class PasswordHistoryFile {
 
   private PasswordHistoryFile() {}
 
-  static PasswordHistory read(StandbyUnit unit) {
+  static PasswordHistory read(ArchivingUnit unit) {
     return add(unit, PasswordHistory.EMPTY);
   }
 
   /**
    * Adds passwords, and returns all. It also encrypts the file again if the store has a new key.
    */
-  static synchronized PasswordHistory add(StandbyUnit unit, PasswordHistory added) {
+  static synchronized PasswordHistory add(ArchivingUnit unit, PasswordHistory added) {
     Path file = unit.instance().layout().data().resolve(NAME);
     if (added.firstSeen().isEmpty() && !Files.exists(file)) {
       return added;

@@ -1,5 +1,6 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
+import io.upm.plugin.kit.PropertyFiles;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;

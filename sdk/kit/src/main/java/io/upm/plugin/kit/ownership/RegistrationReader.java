@@ -1,6 +1,7 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.standby.FolderCodec;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
@@ -45,7 +46,7 @@ final class RegistrationReader {
     return record.prefix().substring(record.parent().prefix().length()).split("_", 2)[0];
   }
 
-  RegisteredSets read(StandbyRecords records, List<Place> listed, ActionContext secret) {
+  RegisteredSets read(FolderRecords records, List<Place> listed, ActionContext secret) {
     fetched.keySet().retainAll(Set.copyOf(listed));
     Map<String, List<Place>> bySite =
         listed.reversed().stream()
@@ -67,7 +68,7 @@ final class RegistrationReader {
   }
 
   private Optional<SetRegistration> newest(
-      StandbyRecords records, List<Place> places, ActionContext secret) {
+      FolderRecords records, List<Place> places, ActionContext secret) {
     return places.stream()
         .limit(MAX_RECORDS_OF_SITE)
         .flatMap(place -> fetch(records, place).filter(_ -> isAccepted(place, secret)).stream())
@@ -77,11 +78,11 @@ final class RegistrationReader {
   private boolean isAccepted(Place place, ActionContext secret) {
     return Place.encryptionKey(secret).isEmpty()
         || (fetched.get(place) instanceof BackupManifest manifest
-            && StandbyManifests.isAuthentic(place, manifest, secret));
+            && FolderRecords.isAuthentic(place, manifest, secret));
   }
 
   /** Skips a damaged record, because any writer of the bucket could stop the archiving with it. */
-  private Optional<SetRegistration> fetch(StandbyRecords records, Place place) {
+  private Optional<SetRegistration> fetch(FolderRecords records, Place place) {
     try {
       BackupManifest manifest =
           fetched.computeIfAbsent(
@@ -94,7 +95,7 @@ final class RegistrationReader {
                               "The record %s was replaced while it was read.".formatted(place),
                               null)));
       return Optional.of(
-              StandbyRecords.decode(place, manifest, one -> SetRegistration.decode(one.position())))
+              FolderRecords.decode(place, manifest, one -> SetRegistration.decode(one.position())))
           .filter(record -> record.site().equals(siteInName(place)));
     } catch (PluginException e) {
       if (e.kind() != PluginException.Kind.USER) {

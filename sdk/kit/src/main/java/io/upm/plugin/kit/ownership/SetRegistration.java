@@ -1,10 +1,13 @@
-package io.upm.plugin.kit.standby;
+package io.upm.plugin.kit.ownership;
 
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.standby.StandbyCodec;
+import io.upm.spi.action.ActionContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -82,6 +85,14 @@ record SetRegistration(
 
   boolean isConfirmedOwner() {
     return state == State.ACTIVE && unconfirmedSince.isEmpty();
+  }
+
+  void publish(FolderRecords records, String engine, ActionContext author) {
+    records.write(
+        records.registrationsFolder().below(RegistrationReader.nameOf(this, author.instance())),
+        FolderRecords.manifest(
+            engine, author.instance(), time, encode(), /* keyId= */ "", List.of()),
+        author);
   }
 
   Map<String, String> encode() {
