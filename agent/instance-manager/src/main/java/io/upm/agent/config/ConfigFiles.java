@@ -1,6 +1,8 @@
 package io.upm.agent.config;
 
 import io.upm.agent.state.DurableFile;
+import io.upm.agent.state.FileTrees;
+import io.upm.host.archive.Digests;
 import io.upm.spi.config.ConfigFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,7 +40,7 @@ final class ConfigFiles {
    * Returns a SHA-256 of the files' paths, contents and secret flags, independent of their order.
    */
   static String digest(List<ConfigFile> files) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Digests.newSha256();
     files.stream()
         .sorted(Comparator.comparing(ConfigFile::path))
         .forEach(file -> {
@@ -99,17 +100,7 @@ final class ConfigFiles {
       others = all.filter(path -> !digests.contains(String.valueOf(path.getFileName()))).toList();
     }
     for (Path other : others) {
-      delete(other);
-    }
-  }
-
-  private static void delete(Path path) throws IOException {
-    List<Path> deepestFirst;
-    try (Stream<Path> all = Files.walk(path)) {
-      deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path each : deepestFirst) {
-      Files.deleteIfExists(each);
+      FileTrees.delete(other);
     }
   }
 
@@ -122,13 +113,5 @@ final class ConfigFiles {
     digest.update(Integer.toString(bytes.length).getBytes(StandardCharsets.UTF_8));
     digest.update((byte) ':');
     digest.update(bytes);
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM supports SHA-256", e);
-    }
   }
 }

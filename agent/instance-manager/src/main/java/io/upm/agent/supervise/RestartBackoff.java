@@ -1,5 +1,6 @@
 package io.upm.agent.supervise;
 
+import io.upm.records.time.ExponentialBackoff;
 import java.time.Duration;
 
 /**
@@ -11,7 +12,8 @@ import java.time.Duration;
  */
 record RestartBackoff(int failures, long notBeforeNanos) {
   static final Duration INITIAL_DELAY = Duration.ofSeconds(1);
-  static final Duration MAX_DELAY = Duration.ofSeconds(30);
+  private static final ExponentialBackoff DELAYS =
+      new ExponentialBackoff(INITIAL_DELAY, Duration.ofSeconds(30));
 
   /** An engine that ran for this long has recovered. */
   static final Duration RESET_AFTER = Duration.ofMinutes(1);
@@ -23,13 +25,13 @@ record RestartBackoff(int failures, long notBeforeNanos) {
   /** Returns the backoff after the engine crashed. */
   RestartBackoff afterCrash(long nowNanos, Duration ranFor) {
     int before = ranFor.compareTo(RESET_AFTER) >= 0 ? 0 : failures;
-    Duration delay = before == 0 ? Duration.ZERO : delayAfter(before);
+    Duration delay = before == 0 ? Duration.ZERO : DELAYS.delayAfter(before);
     return new RestartBackoff(before + 1, nowNanos + delay.toNanos());
   }
 
   /** Returns the backoff after a step failed. */
   RestartBackoff afterFailure(long nowNanos) {
-    return new RestartBackoff(failures + 1, nowNanos + delayAfter(failures + 1).toNanos());
+    return new RestartBackoff(failures + 1, nowNanos + DELAYS.delayAfter(failures + 1).toNanos());
   }
 
   /** Allows an immediate attempt, because an input has changed. */
@@ -39,11 +41,5 @@ record RestartBackoff(int failures, long notBeforeNanos) {
 
   boolean isDelaying(long nowNanos) {
     return notBeforeNanos - nowNanos > 0;
-  }
-
-  private static Duration delayAfter(int failures) {
-    int doublings = Math.min(failures - 1, 16);
-    Duration delay = INITIAL_DELAY.multipliedBy(1L << doublings);
-    return delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
   }
 }

@@ -6,6 +6,7 @@ import io.upm.agent.engine.DetachedEngine;
 import io.upm.agent.log.LogFormat;
 import io.upm.agent.log.LogValues;
 import io.upm.agent.process.LimitedProcessRunner;
+import io.upm.agent.state.FileTrees;
 import io.upm.spi.instance.ProcessSpec;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,11 +18,9 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +51,7 @@ public final class AgentTraining {
       new AgentTraining(directory).train(plugin, version);
       LOG.info("trained");
     } finally {
-      delete(directory);
+      FileTrees.delete(directory);
     }
   }
 
@@ -147,16 +146,6 @@ public final class AgentTraining {
               .getBytes(StandardCharsets.US_ASCII));
       out.flush();
       LOG.info("{}: {} bytes", path, socket.getInputStream().readAllBytes().length);
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    List<Path> deepestFirst;
-    try (Stream<Path> all = Files.walk(directory)) {
-      deepestFirst = all.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path each : deepestFirst) {
-      Files.deleteIfExists(each);
     }
   }
 }

@@ -1,16 +1,15 @@
 package io.upm.plugin.kit;
 
 import io.upm.plugin.kit.client.ReportedCas;
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.Health;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.topology.NodeTls;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class PeerVerification {
   public static ReportedCas peerCas(Instance instance) {
     Optional<String> file = caFile(instance);
     try {
-      return file.isEmpty() ? ReportedCas.NONE : new ReportedCas(read(Path.of(file.get())));
+      return file.isEmpty() ? ReportedCas.NONE : new ReportedCas(X509Certificates.readPem(Path.of(file.get())));
     } catch (IOException | CertificateException e) {
       throw PluginException.retryable(
           "Other units can't be verified, because %s has no readable CA."
@@ -109,8 +108,8 @@ public final class PeerVerification {
 
   private static Optional<Mounted> readMounted(Path chain, Path caFile) {
     try {
-      var cas = new ReportedCas(read(caFile));
-      X509Certificate own = read(chain).getFirst();
+      var cas = new ReportedCas(X509Certificates.readPem(caFile));
+      X509Certificate own = X509Certificates.readPem(chain).getFirst();
       Optional<X509Certificate> issuer = cas.findIssuer(own);
       return Optional.of(
           new Mounted(
@@ -131,15 +130,5 @@ public final class PeerVerification {
   private static boolean isValid(X509Certificate certificate, Instant now) {
     return !now.isBefore(certificate.getNotBefore().toInstant())
         && now.isBefore(certificate.getNotAfter().toInstant());
-  }
-
-  private static List<X509Certificate> read(Path file) throws IOException, CertificateException {
-    var all =
-        CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file)));
-    if (all.isEmpty()) {
-      throw new CertificateException(file + " has no certificate");
-    }
-    return all.stream().map(X509Certificate.class::cast).toList();
   }
 }

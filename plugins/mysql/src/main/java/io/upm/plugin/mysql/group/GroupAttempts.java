@@ -1,5 +1,6 @@
 package io.upm.plugin.mysql.group;
 
+import io.upm.records.time.ExponentialBackoff;
 import io.upm.spi.topology.Decision;
 import io.upm.spi.topology.Memory;
 import java.time.DateTimeException;
@@ -18,8 +19,8 @@ record GroupAttempts(String subject, int count, Instant last) {
   static final String TRIED = "tried.";
 
   private static final Duration ATTEMPT_DURATION = Duration.ofSeconds(15);
-  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(30);
-  private static final int MAX_DOUBLINGS = 4;
+  private static final ExponentialBackoff BACKOFF =
+      new ExponentialBackoff(Duration.ofSeconds(30), Duration.ofMinutes(8));
 
   /**
    * @param subject the name of a joining member, or the key of another operation
@@ -40,8 +41,7 @@ record GroupAttempts(String subject, int count, Instant last) {
 
   /** Returns when the next attempt may start. */
   Instant nextAttemptAt() {
-    int doublings = Math.min(Math.max(count - 1, 0), MAX_DOUBLINGS);
-    return count == 0 ? Instant.EPOCH : last.plus(INITIAL_BACKOFF.multipliedBy(1L << doublings));
+    return count == 0 ? Instant.EPOCH : last.plus(BACKOFF.delayAfter(count));
   }
 
   /** Persists the start of the next attempt. */

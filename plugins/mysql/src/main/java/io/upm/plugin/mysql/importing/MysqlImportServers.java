@@ -5,6 +5,7 @@ import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
 import io.upm.plugin.kit.client.NetworkFailure;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.client.X509Certificates;
 import io.upm.plugin.kit.importing.ImportSource;
 import io.upm.plugin.mysql.MysqlEngine;
 import io.upm.plugin.mysql.client.LocalMysql;
@@ -17,15 +18,12 @@ import io.upm.spi.Password;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.capability.ImportParameters;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -160,9 +158,7 @@ final class MysqlImportServers {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
       store.load(null, null);
-      var pem = new ByteArrayInputStream(source.ca().getBytes(StandardCharsets.UTF_8));
-      for (Certificate certificate :
-          CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+      for (Certificate certificate : X509Certificates.parsePem(source.ca())) {
         store.setCertificateEntry("ca-" + store.size(), certificate);
       }
       store.store(bytes, TRUST_STORE_PASSWORD.toCharArray());

@@ -42,11 +42,16 @@ public final class X509Certificates {
     return certificates;
   }
 
+  /** Like {@link #parsePem}, for a file. */
+  public static List<X509Certificate> readPem(Path file) throws IOException, CertificateException {
+    // Comments between the certificates may have any encoding.
+    return parsePem(Files.readString(file, ISO_8859_1));
+  }
+
   /** A missing or damaged file has no certificates, so nothing is trusted because of it. */
   public static List<X509Certificate> readPemOrNone(Path file) {
     try {
-      // Comments between the certificates may have any encoding.
-      return parsePem(Files.readString(file, ISO_8859_1));
+      return readPem(file);
     } catch (IOException | CertificateException e) {
       return List.of();
     }
