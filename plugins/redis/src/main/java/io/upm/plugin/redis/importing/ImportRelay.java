@@ -135,6 +135,7 @@ public final class ImportRelay implements AutoCloseable {
         }
       }
     }
+    signalChange();
   }
 
   private void serve(Socket socket, Instance instance, Accounts accounts) {
@@ -147,7 +148,10 @@ public final class ImportRelay implements AutoCloseable {
       if (snapshotIsReady) {
         link = accepted;
         if (linksForSnapshot.offer(accepted, TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-          accepted.serve(() -> markerInTransit = null);
+          accepted.serve(() -> {
+            markerInTransit = null;
+            signalChange();
+          });
         }
         accepted.close();
       } else if (psync.get(1).equals("?")) {
@@ -168,6 +172,7 @@ public final class ImportRelay implements AutoCloseable {
       markerInTransit = null;
     }
     link = accepted;
+    signalChange();
     accepted.serve(() -> {});
   }
 
@@ -221,19 +226,27 @@ public final class ImportRelay implements AutoCloseable {
     return Optional.ofNullable(link).filter(TargetLink::isOpen);
   }
 
-  /** Returns the link of a held server as soon as it accepts commands. */
-  TargetLink awaitLink(Instance instance, Accounts accounts)
+  /**
+   * Returns the link of a held server as soon as it accepts commands. It listens again if a probe
+   * from before the hold has stopped the listener.
+   */
+  synchronized TargetLink awaitLink(Instance instance, Accounts accounts)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + LINK_TIMEOUT.toNanos();
-    while (System.nanoTime() < deadline) {
+    for (long left = LINK_TIMEOUT.toNanos(); left > 0; left = deadline - System.nanoTime()) {
       listen(instance, accounts);
       Optional<TargetLink> found = openLink().filter(TargetLink::isStreaming);
       if (found.isPresent()) {
         return found.get();
       }
-      Thread.sleep(20);
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
     throw noLink();
+  }
+
+  /** Wakes {@link #awaitLink} when a link streams, or the listener's port is free again. */
+  private synchronized void signalChange() {
+    notifyAll();
   }
 
   /** Makes the server ask for a full sync, and sends the snapshot, which contains the marker. */

@@ -101,8 +101,8 @@ final class TargetLink implements AutoCloseable {
       connection.setTimeout(Duration.ZERO);
       while (!closed) {
         connection.read(MAX_WORD_BYTES);
-        onAcknowledgement.run();
         streaming = true;
+        onAcknowledgement.run();
         loadedOrClosed.countDown();
       }
     } finally {
