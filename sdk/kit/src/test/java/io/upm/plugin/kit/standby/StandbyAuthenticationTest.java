@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -318,6 +319,29 @@ class StandbyAuthenticationTest {
     now = now.plusSeconds(DAY);
     run(1, west);
     assertThat(bucket.list("east/")).isEmpty();
+  }
+
+  /** The first case can't be told from a source that was restored after its standby's promotion. */
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void aReplayedClaimFencesARecreatedSetUnlessThatHasANewKey(int key, boolean staysWritable)
+      throws IOException {
+    pair();
+    assertPromotionFences();
+    String folder =
+        bucket.list("east/db_standby/claims/").getLast().replace(BackupManifest.NAME, "");
+    BackupManifest claim = bucket.manifest(folder).orElseThrow();
+    bucket.remove("east/db_standby/");
+    SimulatedUnit recreated = unit("again/east");
+    recreated.addKey("encryptionKey", key);
+    recreated.writable = true;
+    run(40, recreated);
+    assertThat(recreated.writable).isTrue();
+
+    bucket.publish(folder, claim);
+    run(70, recreated);
+
+    assertThat(recreated.writable).isEqualTo(staysWritable);
   }
 
   @Test
