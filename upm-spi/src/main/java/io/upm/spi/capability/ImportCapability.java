@@ -11,8 +11,8 @@ import java.util.Optional;
  * implements it.
  *
  * <p>All state is in the two servers, so each step can be repeated after a crash has interrupted
- * it. Clients must never be able to write to both: the imported data stay closed to them until the source refuses
- * writes, and all its changes are applied.
+ * it. Clients must never be able to write to both: the imported data stay closed to them until the
+ * source refuses writes, and all its changes are applied.
  *
  * <p>A cutover ends with removing the import's state from the target. A later {@link #cutOver} may
  * therefore be refused with an exception of kind USER, and must change neither server.

@@ -63,7 +63,9 @@ public final class PeerVerification {
   public static ReportedCas peerCas(Instance instance) {
     Optional<String> file = caFile(instance);
     try {
-      return file.isEmpty() ? ReportedCas.NONE : new ReportedCas(X509Certificates.readPem(Path.of(file.get())));
+      return file.isEmpty()
+          ? ReportedCas.NONE
+          : new ReportedCas(X509Certificates.readPem(Path.of(file.get())));
     } catch (IOException | CertificateException e) {
       throw PluginException.retryable(
           "Other units can't be verified, because %s has no readable CA."

@@ -49,7 +49,8 @@ public record FolderRecords(Place set, ObjectStore store, Duration timeout) {
     return new FolderRecords(set, store, ACTION_TIMEOUT);
   }
 
-  public static <T> T decode(Place folder, BackupManifest manifest, Function<BackupManifest, T> decoder) {
+  public static <T> T decode(
+      Place folder, BackupManifest manifest, Function<BackupManifest, T> decoder) {
     try {
       return decoder.apply(manifest);
     } catch (RuntimeException e) {
@@ -87,7 +88,8 @@ public record FolderRecords(Place set, ObjectStore store, Duration timeout) {
   }
 
   public List<Place> listRegistrations() {
-    return published(bounded(() -> store.list(registrationsFolder().prefix())), registrationsFolder());
+    return published(
+        bounded(() -> store.list(registrationsFolder().prefix())), registrationsFolder());
   }
 
   /** The name of a backup's folder starts with its time, such as 20270102T150405Z. */
@@ -107,9 +109,7 @@ public record FolderRecords(Place set, ObjectStore store, Duration timeout) {
   /** Returns the complete records below a folder, from the keys of a listing. */
   public List<Place> published(List<String> keys, Place folder) {
     return keys.stream()
-        .filter(key ->
-            key.startsWith(folder.prefix())
-                && key.endsWith("/" + BackupManifest.NAME))
+        .filter(key -> key.startsWith(folder.prefix()) && key.endsWith("/" + BackupManifest.NAME))
         .map(key -> new Place(set.bucket(), key.substring(0, key.lastIndexOf('/') + 1)))
         .toList();
   }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link FolderOwnership} of a unit's current folder within its agent's rounds. A
- * failure keeps the last result, and doesn't fail the round. Under a runtime that names neither set
- * nor cluster, a unit doesn't register, and may write.
+ * Runs the {@link FolderOwnership} of a unit's current folder within its agent's rounds. A failure
+ * keeps the last result, and doesn't fail the round. Under a runtime that names neither set nor
+ * cluster, a unit doesn't register, and may write.
  */
 public final class OwnershipRounds {
   private static final Logger LOG = LoggerFactory.getLogger(OwnershipRounds.class);
@@ -30,8 +30,8 @@ public final class OwnershipRounds {
   /**
    * Creates the rounds of one agent.
    *
-   * @param isUsedVolume whether an earlier round has stored the set's role on the volume. It must
-   *     not become true between the start of the first round and {@link #begin}
+   * @param isUsedVolume whether an earlier round has stored the set's role on the volume. The first
+   *     round must {@link #begin} before it stores one
    */
   public OwnershipRounds(Predicate<Instance> isUsedVolume) {
     this.isUsedVolume = isUsedVolume;
@@ -45,8 +45,7 @@ public final class OwnershipRounds {
   /** Begins each round. It sends no request. */
   public void begin(ArchivingUnit unit) {
     Optional<String> site =
-        RegistrationReader.siteOf(unit.instance())
-            .filter(_ -> unit.archive().isEnabled());
+        RegistrationReader.siteOf(unit.instance()).filter(_ -> unit.archive().isEnabled());
     if (site.isEmpty() || current.filter(one -> one.isFor(unit, site.get())).isEmpty()) {
       current = site.map(name -> new FolderOwnership(unit, name, isUsedVolume));
       lastListing = Instant.EPOCH;
@@ -67,7 +66,8 @@ public final class OwnershipRounds {
   }
 
   /** Runs with the registrations of a listing that the round has needed anyway. */
-  public void run(ArchivingUnit unit, Optional<SourceEpoch> epoch, Instant listedAt, List<Place> listed) {
+  public void run(
+      ArchivingUnit unit, Optional<SourceEpoch> epoch, Instant listedAt, List<Place> listed) {
     attempt(
         unit,
         ownership -> {

@@ -78,11 +78,12 @@ final class RecordReader {
   }
 
   private Stream<PrimaryClaim> claimsAfter(long epoch) {
-    return new StandbyRecords(records).list().claims().reversed().stream()
-        .limit(MAX_RECORDS)
-        .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
-        .map(Accepted::value)
-        .filter(claim -> claim.epoch() > epoch);
+    return new StandbyRecords(records)
+        .list().claims().reversed().stream()
+            .limit(MAX_RECORDS)
+            .flatMap(folder -> read(folder, StandbyManifests::decodeClaim).stream())
+            .map(Accepted::value)
+            .filter(claim -> claim.epoch() > epoch);
   }
 
   PrimaryClaim newestClaim() {

@@ -161,7 +161,8 @@ final class SourcePublisher {
             .flatMap(CertificateFiles::authority)
             .map(file -> FileWork.get("the CA can't be read", () -> Files.readString(file)));
     values.putAll(SourceReport.values(epoch, highestEpoch(epoch), successor, ca, unit));
-    unit.standbyRecords(unit.folder()).publish(new SourceReport(passwords.attachTo(unit, time, values)), unit);
+    unit.standbyRecords(unit.folder())
+        .publish(new SourceReport(passwords.attachTo(unit, time, values)), unit);
     lastReport = time;
     reportedSuccessor = successor;
   }

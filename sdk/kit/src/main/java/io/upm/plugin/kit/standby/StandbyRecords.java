@@ -22,6 +22,7 @@ public record StandbyRecords(FolderRecords records) {
 
   private static final String CLAIMS = StoredClaimCodec.CLAIMS;
   private static final String STANDBYS = StoredClaimCodec.STANDBYS;
+
   /** Creates the records of the set whose backups are in {@code set}. */
   public StandbyRecords(Place set, ObjectStore store) {
     this(new FolderRecords(set, store));
@@ -45,8 +46,10 @@ public record StandbyRecords(FolderRecords records) {
   public List<StandbyHeartbeat> retainedStandbys(Instant now) {
     return list().heartbeats().stream()
         .flatMap(folder ->
-            records.read(folder)
-                .map(manifest -> FolderRecords.decode(folder, manifest, StandbyManifests::decodeHeartbeat))
+            records
+                .read(folder)
+                .map(manifest ->
+                    FolderRecords.decode(folder, manifest, StandbyManifests::decodeHeartbeat))
                 .stream())
         .filter(one -> Duration.between(one.dataUntil(), now).abs().compareTo(MAX_LAG) < 0)
         .toList();
@@ -100,7 +103,8 @@ public record StandbyRecords(FolderRecords records) {
   }
 
   private Place heartbeatFolder(String standby, StandbyUnit author) {
-    return records.root()
+    return records
+        .root()
         .below(STANDBYS)
         .below("%08x-%s".formatted(standby.hashCode(), author.instance().identity().unit()));
   }

@@ -343,12 +343,14 @@ final class StandbyRounds {
 
   /** Returns the epoch at which a promotion may have given the set its backup folder. */
   private static Optional<SourceEpoch> sourceEpoch(StandbyUnit unit, StandbyState state) {
-    return Optional.of(new SourceEpoch(state.epoch(), () -> isClaimedBySet(unit, state))).filter(_ -> state.isSource());
+    return Optional.of(new SourceEpoch(state.epoch(), () -> isClaimedBySet(unit, state)))
+        .filter(_ -> state.isSource());
   }
 
   private static boolean isClaimedBySet(StandbyUnit unit, StandbyState state) {
     Stream<PrimaryClaim> published =
-        state.peer().stream().map(old -> new RecordReader(unit, StandbyUnit.folderOf(old)).newestClaim());
+        state.peer().stream()
+            .map(old -> new RecordReader(unit, StandbyUnit.folderOf(old)).newestClaim());
     return Stream.concat(state.unpublished().stream(), published)
         .anyMatch(claim ->
             claim.epoch() == state.epoch()

@@ -100,7 +100,8 @@ public record Upstream(
   }
 
   /** Opens a session with the first of a user's passwords that the local server accepts. */
-  public <S> S logIn(String user, ServerPasswords.Login<S> login, Predicate<SQLException> isWrongPassword)
+  public <S> S logIn(
+      String user, ServerPasswords.Login<S> login, Predicate<SQLException> isWrongPassword)
       throws SQLException {
     ServerPasswords.Candidates candidates = this::passwordsOf;
     return candidates.logIn(user, login, isWrongPassword);

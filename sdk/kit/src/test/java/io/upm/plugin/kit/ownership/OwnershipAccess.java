@@ -4,7 +4,10 @@ import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.store.BackupManifest;
+import io.upm.spi.store.ObjectStore;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.Supplier;
 
 /** Opens this package to the tests that run it together with a standby's rounds. */
 public final class OwnershipAccess {
@@ -12,6 +15,15 @@ public final class OwnershipAccess {
 
   public static boolean isRegisteredByAgent(Place folder, ActionContext context) {
     return FolderGuard.isRegisteredByAgent(folder, context);
+  }
+
+  public static void awaitBackup(
+      FolderGuard guard,
+      Place folder,
+      Supplier<ObjectStore> bucket,
+      ActionContext context,
+      InstantSource clock) {
+    guard.awaitBackup(folder, bucket, context, clock);
   }
 
   public static void registerForBackup(

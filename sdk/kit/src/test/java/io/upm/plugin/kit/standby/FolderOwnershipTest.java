@@ -97,7 +97,8 @@ class FolderOwnershipTest {
 
     var guard = new FolderGuard();
     assertThatThrownBy(() ->
-            guard.awaitBackup(copy.unit().folder(), () -> store, actionOn(copy), copy.clock()))
+            OwnershipAccess.awaitBackup(
+                guard, copy.unit().folder(), () -> store, actionOn(copy), copy.clock()))
         .hasMessageContaining("belongs to");
     for (String folder : List.of("first", "databases/first")) {
       var backup = new SourceParameters(original.folder() + folder, null, null);
@@ -282,7 +283,8 @@ class FolderOwnershipTest {
     try (var agent = new StandbyAgent(original, original)) {
       var _ = agent.onProbe(original.unit().instance(), original.health);
     }
-    assertThat(OwnershipAccess.isRegisteredByAgent(copy.unit().folder(), actionOn(original))).isFalse();
+    assertThat(OwnershipAccess.isRegisteredByAgent(copy.unit().folder(), actionOn(original)))
+        .isFalse();
 
     backUp(original, /* isLogBackup= */ true);
     run(600, copy);

@@ -46,7 +46,10 @@ class ReleasedStandbyTest {
         .matches(claim -> claim.epoch() == 1 && claim.names(newSource.records().set().toString()));
     assertThat(
             decode(
-                release, bucket, List.of(oldSource.records().reportFolder()), StandbyManifests::decodeReport))
+                release,
+                bucket,
+                List.of(oldSource.records().reportFolder()),
+                StandbyManifests::decodeReport))
         .singleElement()
         .satisfies(report -> assertThat(report.ca().orElseThrow()).contains("BEGIN CERTIFICATE"));
     assertThat(

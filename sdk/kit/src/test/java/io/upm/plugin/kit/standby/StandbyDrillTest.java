@@ -49,7 +49,7 @@ class StandbyDrillTest {
     assertThat(west.applied).isEqualTo(5);
     assertThat(east.writable).isTrue();
     assertThat(bucket.list("east/db_standby/claims/")).isEmpty();
-    assertThat(east.unit().ownRecords().retainedStandbys(east.now)).isEmpty();
+    assertThat(new StandbyRecords(east.unit().ownRecords()).retainedStandbys(east.now)).isEmpty();
   }
 
   @Test

@@ -22,7 +22,9 @@ final class FollowedUsers {
   static synchronized void onFound(PasswordHolder unit, PasswordQuery user) {
     var users = new HashMap<>(read(unit));
     boolean hasChanged =
-        unit.hasStandbyRole() ? users.put(keyOf(user), "seen") == null : users.remove(keyOf(user)) != null;
+        unit.hasStandbyRole()
+            ? users.put(keyOf(user), "seen") == null
+            : users.remove(keyOf(user)) != null;
     if (hasChanged) {
       PropertyFiles.write(file(unit), users);
     }

@@ -25,9 +25,9 @@ public final class PasswordLookup implements ServerPasswords.Candidates {
     this.history = history;
   }
 
-
   /** Serves the runtime's query about a declared user. */
-  public static Map<String, String> serve(PasswordHolder unit, PasswordQuery query, Instant dataUntil) {
+  public static Map<String, String> serve(
+      PasswordHolder unit, PasswordQuery query, Instant dataUntil) {
     if (query.purpose() == PasswordQuery.Purpose.SHARE) {
       PasswordHistoryFile.add(
           unit, PasswordHistory.of(Map.of(query.user(), query.password().reveal()), unit.now()));

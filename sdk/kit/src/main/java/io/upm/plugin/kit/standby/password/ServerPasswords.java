@@ -29,8 +29,7 @@ public interface ServerPasswords {
     List<Password> passwordsOf(String user);
 
     /** Opens a session with the first of a user's passwords that the local server accepts. */
-    default <S> S logIn(
-        String user, Login<S> login, Predicate<SQLException> isWrongPassword)
+    default <S> S logIn(String user, Login<S> login, Predicate<SQLException> isWrongPassword)
         throws SQLException {
       for (Password password : passwordsOf(user)) {
         try {

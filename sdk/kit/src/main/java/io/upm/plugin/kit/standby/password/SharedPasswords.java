@@ -45,7 +45,10 @@ public final class SharedPasswords {
   private String keyId = "";
   private Optional<String> readFailure = Optional.empty();
 
-  /** Returns the manifest of a report with the unit's passwords, which it uploads if they have changed. */
+  /**
+   * Returns the manifest of a report with the unit's passwords, which it uploads if they have
+   * changed.
+   */
   public BackupManifest attachTo(PasswordHolder unit, Instant time, Map<String, String> values) {
     Optional<EncryptionKey> key = Place.encryptionKey(unit.context());
     Map<String, String> current = inUse(unit);
