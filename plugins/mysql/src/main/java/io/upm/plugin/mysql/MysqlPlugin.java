@@ -47,6 +47,7 @@ import io.upm.plugin.mysql.provision.DropDatabase;
 import io.upm.plugin.mysql.provision.DropUser;
 import io.upm.plugin.mysql.provision.EndUserSessions;
 import io.upm.plugin.mysql.recovery.MysqlRecoveryEngine;
+import io.upm.plugin.mysql.recovery.RecoveredEvents;
 import io.upm.plugin.mysql.standby.MysqlStandby;
 import io.upm.plugin.mysql.standby.MysqlStandbySteps;
 import io.upm.plugin.mysql.upgrade.LiveDataCheck;
@@ -257,7 +258,7 @@ public final class MysqlPlugin implements EnginePlugin {
         new CloneUnit(context.clock()),
         new CutLog(start, context.clock()),
         new RestoreDatabase(),
-        new EnableEvents(news),
+        new EnableEvents(news, RecoveredEvents::findReplicated),
         new DiscardReplaced(DataReplacement.DIVERGED, BinlogTruncation.ASIDE_PREFIX),
         new ApplyDatabase(),
         new DropDatabase(),

@@ -48,10 +48,17 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
       @JsonPropertyDescription("The server_uuid that this unit had.")
           @Nullable String formerUuid) {}
 
-  private final EventRefresh news;
+  /** Finds events that stay disabled, whatever the old source has reported. */
+  public interface HeldEvents {
+    List<ScheduledEvent> findOn(MysqlSession server) throws SQLException;
+  }
 
-  public EnableEvents(EventRefresh news) {
+  private final EventRefresh news;
+  private final HeldEvents heldEvents;
+
+  public EnableEvents(EventRefresh news, HeldEvents heldEvents) {
     this.news = news;
+    this.heldEvents = heldEvents;
   }
 
   @Override
@@ -100,7 +107,7 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
   }
 
   /** A failure on one event doesn't keep the others from being enabled. */
-  private static ActionResult enableAllExcept(Set<String> disabled, MysqlSession server)
+  private ActionResult enableAllExcept(Set<String> disabled, MysqlSession server)
       throws SQLException {
     var enabled = new ArrayList<String>();
     var failed = new ArrayList<String>();
@@ -110,11 +117,14 @@ public final class EnableEvents implements AgentAction<EnableEvents.Parameters> 
             .rows(
                 "SELECT 1 FROM mysql.slave_master_info WHERE channel_name LIKE 'upm\\_import\\_%'")
             .isEmpty();
+    List<ScheduledEvent> held = heldEvents.findOn(server);
     for (ScheduledEvent event :
         ScheduledEvent.all(ScheduledEvent.DISABLED_BY_REPLICATION, server)) {
       String name = event.database() + "." + event.name();
       try {
-        if (isImporting || disabled.contains(EventNames.of(event.database(), event.name()))) {
+        if (isImporting
+            || held.contains(event)
+            || disabled.contains(EventNames.of(event.database(), event.name()))) {
           event.disable(server);
         } else {
           event.enable(server);

@@ -2,6 +2,7 @@ package io.upm.plugin.mysql.recovery;
 
 import io.upm.plugin.kit.recovery.LazyList;
 import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.event.ScheduledEvent;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,8 +20,8 @@ final class StagingJournal {
 
   static final int TABLE_EXISTS = 1050;
 
-  private static final String PENDING = "pending";
-  private static final String PUBLISHED = "published";
+  static final String PENDING = "pending";
+  static final String PUBLISHED = "published";
 
   /** No identifier has this character. */
   private static final String NAME_SEPARATOR = "\0";
@@ -132,9 +133,14 @@ final class StagingJournal {
   }
 
   private List<String> read(EntryKind kind) throws SQLException {
+    return read(kind, table(), catalog);
+  }
+
+  static List<String> read(EntryKind kind, String table, SchemaCatalog catalog)
+      throws SQLException {
     return catalog.names(
         "SELECT content AS name FROM %s WHERE kind = ? ORDER BY id"
-            .formatted(table() + Sql.NOT_A_VIEW),
+            .formatted(table + Sql.NOT_A_VIEW),
         kind.name());
   }
 
@@ -233,6 +239,10 @@ final class StagingJournal {
   void discard() throws SQLException {
     if (isPublished()) {
       publishRemaining();
+      // Without the journal, a new source would enable them.
+      for (ScheduledEvent event : RecoveredEvents.findInJournal(table(), catalog)) {
+        event.disable(catalog.server());
+      }
     } else if (catalog.has(SchemaCatalog.Namespace.BASE_TABLE, staging, PENDING)) {
       for (String database : read(EntryKind.DATABASE)) {
         undoChangesIn(database);

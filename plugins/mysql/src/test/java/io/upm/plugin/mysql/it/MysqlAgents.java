@@ -5,6 +5,7 @@ import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.engine.HeldStart;
 import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventRefresh;
+import io.upm.plugin.mysql.recovery.RecoveredEvents;
 import io.upm.spi.instance.Health;
 import io.upm.spi.topology.Credential;
 import io.upm.spi.topology.Decision;
@@ -75,7 +76,8 @@ record MysqlAgents(List<MysqlUnit> units) {
       var wanted =
           new EnableEvents.Parameters(
               given.get("disabled"), given.get("former"), given.get("formerUuid"));
-      new EnableEvents(new EventRefresh()).run(wanted, new MysqlUnitContext(beside.get()));
+      new EnableEvents(new EventRefresh(), RecoveredEvents::findReplicated)
+          .run(wanted, new MysqlUnitContext(beside.get()));
     }
     if (beside.isPresent() && call.action().equals(CutLog.NAME)) {
       new CutLog(new HeldStart(), InstantSource.system())

@@ -11,6 +11,7 @@ import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.event.EnableEvents;
 import io.upm.plugin.mysql.event.EventRefresh;
 import io.upm.plugin.mysql.importing.MysqlImporter;
+import io.upm.plugin.mysql.recovery.RecoveredEvents;
 import io.upm.spi.Password;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
@@ -490,7 +491,7 @@ class MysqlImportIT {
     // The database's owner can replicate this.
     target.run("ALTER DATABASE timed READ ONLY = 0");
 
-    new EnableEvents(new EventRefresh())
+    new EnableEvents(new EventRefresh(), RecoveredEvents::findReplicated)
         .run(new EnableEvents.Parameters(null, null, null), context());
 
     String enabled =

@@ -69,6 +69,61 @@ class MysqlReplicatedRecoveryIT {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("io.upm.plugin.mysql.it.Trio#ofOldestUnlessLong")
+  void recoveredEventsStayDisabledIfTheSourceFailsBeforeItHasReportedThem(Trio trio) {
+    try (var store = new S3Server(directory)) {
+      trio.loop().use(new MysqlAgents(trio.units()));
+      trio.a().run("CREATE EVENT shop.purge ON SCHEDULE EVERY 1 DAY DO DO 1");
+      await()
+          .until(() -> {
+            trio.loop().turnOrRetry();
+            return trio.loop().memory().facts().containsKey("events");
+          });
+      MysqlRecoveryCalls discarded = loadDatabaseWithEvent("discarded", trio.a(), store);
+      loadDatabaseWithEvent("loaded", trio.a(), store);
+      trio.a().kill();
+
+      MysqlUnit source = awaitWritable(List.of(trio.b(), trio.c()), trio.loop()::turnOrRetry);
+      discarded.discard(source);
+      String states =
+          await()
+              .until(
+                  () -> {
+                    trio.loop().turnOrRetry();
+                    return source.value(
+                        "SELECT GROUP_CONCAT(event_schema, ' ', status ORDER BY event_schema) FROM information_schema.events");
+                  },
+                  all -> !all.contains("SIDE_DISABLED"));
+
+      assertThat(states).isEqualTo("discarded DISABLED,loaded DISABLED,shop ENABLED");
+    }
+  }
+
+  private static MysqlRecoveryCalls loadDatabaseWithEvent(
+      String database, MysqlUnit source, S3Server store) {
+    source.run("CREATE DATABASE " + database);
+    source.run("CREATE TABLE %s.t (id INT PRIMARY KEY)".formatted(database));
+    source.run("CREATE EVENT %s.purge ON SCHEDULE EVERY 1 DAY DO DO 1".formatted(database));
+    var recovery = MysqlRecoveryCalls.export(source, store, database);
+    source.run("DROP DATABASE " + database);
+    recovery.load(source, () -> false);
+    return recovery;
+  }
+
+  private static MysqlUnit awaitWritable(List<MysqlUnit> survivors, Runnable reconcile) {
+    return await()
+        .until(
+            () -> {
+              reconcile.run();
+              return survivors.stream()
+                  .filter(unit -> unit.value("SELECT @@read_only").equals("0"))
+                  .findFirst();
+            },
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
   private static void loadAndKill(
       MysqlRecoveryCalls recovery, MysqlUnit primary, BooleanSupplier isDue) {
     var killed = new AtomicBoolean();
@@ -91,17 +146,7 @@ class MysqlReplicatedRecoveryIT {
       List<MysqlUnit> survivors,
       Runnable reconcile,
       List<Map<String, String>> original) {
-    MysqlUnit primary =
-        await()
-            .until(
-                () -> {
-                  reconcile.run();
-                  return survivors.stream()
-                      .filter(unit -> unit.value("SELECT @@read_only").equals("0"))
-                      .findFirst();
-                },
-                Optional::isPresent)
-            .orElseThrow();
+    MysqlUnit primary = awaitWritable(survivors, reconcile);
 
     assertThat(recovery.recover(primary).notes()).isEmpty();
     // The survivors must apply a restore point too.
