@@ -51,7 +51,10 @@ class ElasticsearchCapabilitiesIT extends CapabilityContracts {
   /** Of the images that the tests have, only OpenSearch 3 has the repository type S3. */
   @Override
   protected List<String> images(Kind kind) {
-    return List.of(new LocalImages("opensearch").all().getLast());
+    String opensearch = new LocalImages("opensearch").all().getLast();
+    return kind == Kind.BACKUPS
+        ? List.of(opensearch)
+        : List.of(new LocalImages("elasticsearch").all().getLast(), opensearch);
   }
 
   /** This turns off the bootstrap checks, which ask for more open files than a container has. */
@@ -74,7 +77,9 @@ class ElasticsearchCapabilitiesIT extends CapabilityContracts {
     // Otherwise the S3 client might ask a cloud's metadata service for keys.
     Files.writeString(options.resolve("offline.options"), "-Daws.disableEc2Metadata=true\n");
     // An agent copies these from the image too.
-    for (String folder : List.of("jvm.options.d", "opensearch-security")) {
+    boolean isOpensearch = files.distribution() == Distribution.OPENSEARCH;
+    for (String folder :
+        isOpensearch ? List.of("jvm.options.d", "opensearch-security") : List.of("jvm.options.d")) {
       String source = "%s/config/%s/.".formatted(files.distribution().home(), folder);
       var copy =
           unit.box().exec("0:0", List.of("cp", "-r", source, files.config(folder).toString()));
