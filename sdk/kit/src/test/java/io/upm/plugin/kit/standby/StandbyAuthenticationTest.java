@@ -7,6 +7,7 @@ import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.ManifestAuthentication;
 import io.upm.plugin.kit.backup.MemoryBucket;
 import io.upm.plugin.kit.backup.Place;
+import io.upm.plugin.kit.folder.FolderRecords;
 import io.upm.records.manifest.SignedManifests;
 import io.upm.records.standby.AllowedStandbys;
 import io.upm.records.standby.PrimaryClaim;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -95,7 +97,7 @@ class StandbyAuthenticationTest {
     pair();
     bucket.publish(
         CLAIM,
-        StandbyManifests.seal(
+        FolderRecords.seal(
             new Place("bucket", "staging/" + CLAIM), claim(1), west.unit().context()));
     run(70, east);
     assertThat(east.writable).isTrue();
@@ -317,6 +319,29 @@ class StandbyAuthenticationTest {
     now = now.plusSeconds(DAY);
     run(1, west);
     assertThat(bucket.list("east/")).isEmpty();
+  }
+
+  /** The first case can't be told from a source that was restored after its standby's promotion. */
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void aReplayedClaimFencesARecreatedSetUnlessThatHasANewKey(int key, boolean staysWritable)
+      throws IOException {
+    pair();
+    assertPromotionFences();
+    String folder =
+        bucket.list("east/db_standby/claims/").getLast().replace(BackupManifest.NAME, "");
+    BackupManifest claim = bucket.manifest(folder).orElseThrow();
+    bucket.remove("east/db_standby/");
+    SimulatedUnit recreated = unit("again/east");
+    recreated.addKey("encryptionKey", key);
+    recreated.writable = true;
+    run(40, recreated);
+    assertThat(recreated.writable).isTrue();
+
+    bucket.publish(folder, claim);
+    run(70, recreated);
+
+    assertThat(recreated.writable).isEqualTo(staysWritable);
   }
 
   @Test
