@@ -41,7 +41,7 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
                   + " that are no longer declared are revoked.")
           List<Grant> grants,
       @JsonPropertyDescription(
-              "Any of roles, actsAs, connectionLimit, usernameKey, createdb, replication.")
+              "Any of roles, actsAs, connectionLimit, usernameKey, createdb, replication, inheritDropped.")
           @Nullable Options options,
       @JsonPropertyDescription("Whether to disable the user's previous login names.")
           @Nullable Boolean discardFormer) {}
@@ -83,7 +83,14 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
           @FormField(
               advanced = true,
               choices = {"true", "false"})
-          @Nullable String replication) {}
+          @Nullable String replication,
+      @JsonPropertyDescription(
+              "Whether the user gets what a dropped user with this name still owns.")
+          @Pattern(regexp = DeclaredUsers.BOOLEAN, message = DeclaredUsers.BOOLEAN_WORDS)
+          @FormField(
+              advanced = true,
+              choices = {"true", "false"})
+          @Nullable String inheritDropped) {}
 
   @Override
   public ActionDescriptor<Parameters> descriptor() {
@@ -106,7 +113,7 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
     Password password = DeclaredUsers.password(declared.passwordKey(), context);
     Options options =
         Objects.requireNonNullElse(
-            declared.options(), new Options(null, null, null, null, null, null));
+            declared.options(), new Options(null, null, null, null, null, null, null));
     if (declared.passwordKey().equals(options.usernameKey())) {
       throw DeclaredNames.notAllowed(
           "options.usernameKey", declared.passwordKey(), "a key other than the password's");
@@ -125,6 +132,7 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
             server.refuseManualReplication(name);
           }
           var login = new DeclaredLogin(server, name);
+          login.takeOverIfDropped(DeclaredUsers.isTrue(options.inheritDropped()));
           boolean passwordUnchanged = loginName.equals(name) && login.setPassword(password);
           login.setConnectionLimit(options.connectionLimit());
           login.setAttributes(options);

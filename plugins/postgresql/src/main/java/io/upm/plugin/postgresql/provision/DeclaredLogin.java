@@ -72,6 +72,25 @@ final class DeclaredLogin {
     alter("NOLOGIN PASSWORD NULL");
   }
 
+  /** Marks a role that may have to be kept, so that a new user doesn't get what it owns. */
+  void markDropped() {
+    alter("SET upm.dropped TO 'on'");
+  }
+
+  /** A role that an administrator has given a login again is no longer a dropped one. */
+  void takeOverIfDropped(boolean isAllowed) {
+    if (!"t".equals(existing.get("dropped"))) {
+      return;
+    }
+    if (!isAllowed && !canLogIn()) {
+      throw DeclaredNames.notAllowed(
+          "name",
+          name,
+          "another name, because the role of a dropped user with this name still has objects, privileges or members. To give them to this user, set options.inheritDropped to \"true\"");
+    }
+    alter("RESET upm.dropped");
+  }
+
   /**
    * Makes the role a member of exactly these {@link GrantRoles}, and of those for its attributes.
    */

@@ -82,6 +82,7 @@ public final class DropPostgresUser implements AgentAction<DropPostgresUser.Para
     }
     var login = new DeclaredLogin(server, name);
     login.disableLogin();
+    login.markDropped();
     login.setMemberships(Set.of(), null);
     login.commit();
     // Its open sessions would keep their privileges.

@@ -25,7 +25,8 @@ final class PostgresProvisioning {
   private static final String ROLE =
       """
       SELECT rolpassword, rolcanlogin, rolconnlimit, rolcreatedb, rolreplication, (SELECT substr(one, 6) FROM pg_db_role_setting,
-        unnest(setconfig) one WHERE setrole = a.oid AND setdatabase = 0 AND one LIKE 'role=%') AS acts
+        unnest(setconfig) one WHERE setrole = a.oid AND setdatabase = 0 AND one LIKE 'role=%') AS acts,
+        EXISTS (SELECT FROM pg_db_role_setting WHERE setrole = a.oid AND 'upm.dropped=on' = ANY (setconfig)) AS dropped
       FROM pg_authid a WHERE rolname = ?\
       """;
 

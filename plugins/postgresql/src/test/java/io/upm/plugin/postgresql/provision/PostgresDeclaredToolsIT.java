@@ -68,7 +68,7 @@ class PostgresDeclaredToolsIT {
     ownedDatabase("shop", null, null);
     user(
         "feed",
-        new ApplyPostgresUser.Options(null, null, null, null, null, "true"),
+        new ApplyPostgresUser.Options(null, null, null, null, null, "true", null),
         new Grant("shop", List.of(DatabasePrivilege.SELECT)));
     String url = "jdbc:postgresql://127.0.0.1:%d/shop".formatted(unit.box().port());
     ClientTools.run(
@@ -99,7 +99,7 @@ class PostgresDeclaredToolsIT {
   @Test
   void aDriversHelpersAndPgDumpWorkWithGrants() throws Exception {
     ownedDatabase("library", null, null);
-    var none = new ApplyPostgresUser.Options(null, null, null, null, null, null);
+    var none = new ApplyPostgresUser.Options(null, null, null, null, null, null, null);
     user("auditor", none, new Grant("library", List.of(DatabasePrivilege.SELECT)));
     user(
         "clerk",
@@ -134,7 +134,7 @@ class PostgresDeclaredToolsIT {
 
   private static String ownedDatabase(
       String name, @Nullable String testExtensions, @Nullable String publications) {
-    user(name, new ApplyPostgresUser.Options(null, null, null, null, "true", null));
+    user(name, new ApplyPostgresUser.Options(null, null, null, null, "true", null, null));
     var options =
         new ApplyPostgresDatabase.Options(
             name, null, "vector", null, null, null, null, testExtensions, publications);

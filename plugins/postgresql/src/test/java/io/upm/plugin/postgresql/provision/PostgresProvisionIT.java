@@ -108,7 +108,7 @@ class PostgresProvisionIT {
     apply(
         "ann",
         PASSWORD,
-        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null, null, null),
+        new ApplyPostgresUser.Options("pg_monitor, staff", null, null, null, null, null, null),
         new Grant("old", List.of(SELECT)));
     as("ann", "old", "TABLE public.a");
     String roles =
@@ -262,7 +262,7 @@ class PostgresProvisionIT {
 
   @Test
   void twoLoginsOfOneRoleChangeItsPasswordWithoutARefusal() throws SQLException {
-    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null, null, null);
+    var asOwner = new ApplyPostgresUser.Options(null, "books", "5", null, null, null, null);
     database("books", "books", null, null);
     apply("books-1", PASSWORD, asOwner);
     as("books-1", "books", "CREATE TABLE public.titles (x int)");
@@ -363,7 +363,7 @@ class PostgresProvisionIT {
             return Optional.of(Password.of(secret.get(key.equals("username") ? 0 : 1)));
           }
         };
-    var options = new ApplyPostgresUser.Options(null, null, null, "username", null, null);
+    var options = new ApplyPostgresUser.Options(null, null, null, "username", null, null, null);
     List<Grant> grants = List.of(new Grant("till", List.of(ALL)));
     return unit.run(
         "apply-user",
@@ -407,6 +407,26 @@ class PostgresProvisionIT {
         .hasMessageContaining("authentication failed");
     assertThat(dropUser("idle")).matches("user .* no longer exists");
     assertThat(unit.value("SELECT to_regrole('idle')")).isEmpty();
+  }
+
+  @Test
+  void aNewUserGetsTheTablesOfADroppedNamesakeOnlyOnRequest() throws SQLException {
+    database("payroll", null, null, null);
+    user("dave", new Grant("payroll", List.of(ALL)));
+    as("dave", "payroll", "CREATE TABLE public.salaries AS SELECT 42 AS x");
+    dropUser("dave");
+
+    var connect = new Grant("payroll", List.of(DatabasePrivilege.CONNECT));
+    assertThatThrownBy(() -> user("dave", connect)).hasMessageContaining("options.inheritDropped");
+    assertThatThrownBy(() -> as("dave", "payroll", "SELECT"))
+        .hasMessageContaining("authentication failed");
+
+    apply(
+        "dave",
+        PASSWORD,
+        new ApplyPostgresUser.Options(null, null, null, null, null, null, "true"));
+    user("dave", connect);
+    assertThat(ask("dave", "payroll", "TABLE public.salaries")).isEqualTo("42");
   }
 
   @Test
@@ -463,7 +483,7 @@ class PostgresProvisionIT {
             apply(
                 "eve",
                 PASSWORD,
-                new ApplyPostgresUser.Options("admins", null, null, null, null, null)))
+                new ApplyPostgresUser.Options("admins", null, null, null, null, null, null)))
         .hasMessageStartingWith("spec.options.roles: \"admins\" is not allowed");
     unit.sql("CREATE ROLE chief SUPERUSER", "CREATE ROLE deputy IN ROLE admins");
     for (String name : List.of("chief", "admins", "deputy")) {
@@ -482,7 +502,7 @@ class PostgresProvisionIT {
   void givesAndRevokesDeclaredAttributesAndKeepsManualOnes() throws SQLException {
     String attributes =
         "SELECT concat(rolcreatedb, rolreplication) FROM pg_roles WHERE rolname = 'feed'";
-    var both = new ApplyPostgresUser.Options(null, null, null, null, " True", "yes");
+    var both = new ApplyPostgresUser.Options(null, null, null, null, " True", "yes", null);
     apply("feed", PASSWORD, both);
     assertThat(apply("feed", PASSWORD, both)).endsWith("is up to date");
     assertThat(database("feeds", "feed", null, null)).endsWith("was created");
@@ -493,7 +513,10 @@ class PostgresProvisionIT {
 
     unit.sql("ALTER ROLE feed CREATEDB REPLICATION");
     assertThatThrownBy(() -> user("feed")).hasMessageContaining("Set spec.options.replication");
-    apply("feed", PASSWORD, new ApplyPostgresUser.Options(null, null, null, null, null, "false"));
+    apply(
+        "feed",
+        PASSWORD,
+        new ApplyPostgresUser.Options(null, null, null, null, null, "false", null));
     assertThat(unit.value(attributes)).isEqualTo("tf");
   }
 
