@@ -4981,11 +4981,13 @@ components:
     Webhook:
       type: object
       description: A receiver of events.
-      required: [name, origin, signed, events, pending, etag]
+      required: [name, origin, signed, urlVersion, events, pending, etag]
       properties:
         name: {type: string}
         origin: {type: string, description: 'The URL''s scheme, host and port. Its path may be a secret.'}
         signed: {type: boolean}
+        urlVersion: {type: string, description: It changes when the URL is replaced.}
+        keyVersion: {type: string, description: It changes when the signing key is replaced.}
         events: {type: array, items: {$ref: '#/components/schemas/TicketEventType'}}
         pending: {type: integer, description: Events that have not been delivered yet.}
         lastDelivery: {$ref: '#/components/schemas/WebhookDelivery'}

@@ -418,8 +418,11 @@ class TicketsIT extends WithTickets {
           assertHas(
               named(admin.get("/webhooks"), "chat"),
               "{'pending':4,'lastDelivery':{'succeeded':false}}"));
+      assertHas(admin.post("/webhooks/chat/test", "{}").ok(), "{'succeeded':false}");
       receiver.answerWith(200);
       assertHas(admin.post("/webhooks/chat/test", "{}").ok(), "{'succeeded':true}");
+      assertThat(admin.get("/audit?filter=action:webhook.test").each("outcome"))
+          .startsWith("succeeded", "failed");
 
       eventually(() ->
           assertThat(

@@ -3,10 +3,12 @@ package io.upm.hub.tickets;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.AuditTrail.Intent;
+import io.upm.hub.api.AuditTrail.Outcome;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.fleet.FleetServices;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jdbi.v3.core.Handle;
@@ -50,6 +52,24 @@ record ApprovalSettings(FleetServices services) {
           services.database().change(transaction);
           return true;
         });
+  }
+
+  /** Audits a change whose failure is a result for its caller, and no error. */
+  <T> T auditedWithOutcome(
+      ApiCall call, Intent intent, Function<T, Outcome> outcome, Supplier<T> change) {
+    T result =
+        services
+            .audit()
+            .start(
+                call.caller(),
+                intent,
+                entry -> {
+                  T done = change.get();
+                  services.audit().report(entry, outcome.apply(done));
+                  return done;
+                });
+    services.feed().publishStoreChange(TicketFeatures.APPROVALS_KEY);
+    return result;
   }
 
   <T> T audited(ApiCall call, Intent intent, Supplier<T> change) {

@@ -5,6 +5,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.AuditTrail.Intent;
+import io.upm.hub.api.AuditTrail.Outcome;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.ObjectVersion;
 import io.upm.hub.api.RequestFields;
@@ -27,6 +28,8 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
       String name,
       String origin,
       boolean signed,
+      String urlVersion,
+      @Nullable String keyVersion,
       List<String> events,
       int pending,
       WebhookTable.@Nullable Delivery lastDelivery) {
@@ -36,10 +39,17 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
           webhook.name(),
           webhook.origin(),
           webhook.sealedKey() != null,
+          ObjectVersion.digest(webhook.sealedUrl()),
+          keyVersionOf(webhook),
           eventsOf(webhook),
           WebhookTable.countPending(handle, webhook.name()),
           webhook.lastDelivery());
     }
+  }
+
+  /** A digest of the ciphertext shows that a secret was replaced, and nothing about it. */
+  private static @Nullable String keyVersionOf(WebhookTable.Webhook webhook) {
+    return Optional.ofNullable(webhook.sealedKey()).map(ObjectVersion::digest).orElse(null);
   }
 
   private static List<String> eventsOf(WebhookTable.Webhook webhook) {
@@ -55,6 +65,8 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
             HubJson.object()
                 .put("origin", webhook.origin())
                 .put("signed", webhook.sealedKey() != null)
+                .put("urlVersion", ObjectVersion.digest(webhook.sealedUrl()))
+                .put("keyVersion", keyVersionOf(webhook))
                 .set("events", HubJson.MAPPER.valueToTree(eventsOf(webhook))));
   }
 
@@ -169,10 +181,14 @@ record WebhookRoutes(FleetServices services, ApprovalSettings settings, WebhookS
     WebhookTable.Webhook webhook = require(settings.authorize(call, "webhook.test"));
     String name = webhook.name();
     return ApiReply.ok(
-        settings.audited(
+        settings.auditedWithOutcome(
             call,
             Intent.inHub(
                 "webhook.test", name, "Send a test event to the webhook %s.".formatted(name), ""),
+            delivery ->
+                new Outcome(
+                    delivery.succeeded() ? Outcome.State.SUCCEEDED : Outcome.State.FAILED,
+                    delivery.message()),
             () -> {
               WebhookTable.Delivery delivery =
                   sender.send(
