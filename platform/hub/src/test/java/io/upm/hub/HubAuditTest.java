@@ -132,7 +132,16 @@ class HubAuditTest extends WithRunningHub {
 
     assertThat(admin.get("/audit?zone=Asia/Shanghai&filter=2020-03-02T07:30:15").items())
         .hasSize(1);
+    assertThat(admin.get("/audit?zone=Asia/Shanghai&filter=orders+07:30:15").items()).hasSize(1);
     assertThat(admin.get("/audit?zone=Moon&filter=07:30").invalidField()).isEqualTo("zone");
+  }
+
+  @Test
+  void theSearchFindsATextWithQuotes() {
+    record("orders", "Save {\"approvals\":3}.");
+
+    assertThat(admin.get("/audit?filter=%22approvals%22:3").items()).hasSize(1);
+    assertThat(admin.get("/audit?filter=%22approvals%22:4").items()).isEmpty();
   }
 
   @Test

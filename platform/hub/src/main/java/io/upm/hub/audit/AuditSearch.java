@@ -56,10 +56,10 @@ final class AuditSearch {
           "i.cluster_name",
           "i.project_name",
           "i.object_name",
-          "i.summary",
-          "i.diff",
+          withoutQuotes("i.summary"),
+          withoutQuotes("i.diff"),
           OUTCOME,
-          "c.message");
+          withoutQuotes("c.message"));
   private static final List<String> OUTCOMES =
       List.of(AuditRow.STARTED, AuditRow.SUCCEEDED, AuditRow.FAILED, AuditRow.DENIED);
 
@@ -190,7 +190,7 @@ final class AuditSearch {
       values.addAll(known.arguments());
     });
     var texts = new ArrayList<>(List.of(word));
-    time.flatMap(SearchedTime::inUtc).ifPresent(texts::add);
+    time.map(SearchedTime::inUtc).ifPresent(texts::addAll);
     for (String text : texts) {
       for (String column : SEARCHED_COLUMNS) {
         tests.add(like(lowered.formatted(column)));
@@ -199,6 +199,11 @@ final class AuditSearch {
       }
     }
     require(anyOf(tests), values);
+  }
+
+  /** A filter's words have lost theirs. */
+  private static String withoutQuotes(String column) {
+    return "REPLACE(%s, '\"', '')".formatted(column);
   }
 
   private static String like(@Nullable String column) {

@@ -8,6 +8,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.List;
@@ -15,14 +16,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A search word that is a date, a time of day or both. It stands for a whole day, minute or second.
  *
  * @param condition SQL that selects the entries of that time
- * @param inUtc how a message states that time; empty unless the word has both parts
+ * @param inUtc how a message may state that time; none for a date
  */
-record SearchedTime(String condition, List<Long> arguments, Optional<String> inUtc) {
+record SearchedTime(String condition, List<Long> arguments, List<String> inUtc) {
   private static final Pattern WORD =
       Pattern.compile(
           "(?<date>\\d{4}-\\d\\d-\\d\\d)?(?:(?:^|t)(?<clock>\\d\\d:\\d\\d(?<seconds>:\\d\\d)?)(?:\\.\\d+)?(?<utc>z)?)?");
@@ -46,8 +48,7 @@ record SearchedTime(String condition, List<Long> arguments, Optional<String> inU
       if (parts.group("clock") == null) {
         LocalDate date = LocalDate.parse(parts.group("date"));
         return Optional.of(
-            between(
-                date.atStartOfDay(zone), date.plusDays(1).atStartOfDay(zone), Optional.empty()));
+            between(date.atStartOfDay(zone), date.plusDays(1).atStartOfDay(zone), List.of()));
       }
       LocalTime clock = LocalTime.parse(parts.group("clock"));
       Duration length = Duration.ofSeconds(parts.group("seconds") == null ? 60 : 1);
@@ -57,15 +58,14 @@ record SearchedTime(String condition, List<Long> arguments, Optional<String> inU
       ZonedDateTime start = LocalDate.parse(parts.group("date")).atTime(clock).atZone(zone);
       String inUtc =
           start.toInstant().toString().substring(0, parts.end("clock")).replace('T', 't');
-      return Optional.of(between(start, start.plus(length), Optional.of(inUtc)));
+      return Optional.of(between(start, start.plus(length), List.of(inUtc)));
     } catch (DateTimeException e) {
       // A word such as 99:99 is searched as text.
       return Optional.empty();
     }
   }
 
-  private static SearchedTime between(
-      ZonedDateTime from, ZonedDateTime until, Optional<String> inUtc) {
+  private static SearchedTime between(ZonedDateTime from, ZonedDateTime until, List<String> inUtc) {
     return new SearchedTime(
         "(i.logged_at >= ? AND i.logged_at < ?)",
         List.of(from.toInstant().toEpochMilli(), until.toInstant().toEpochMilli()),
@@ -78,7 +78,19 @@ record SearchedTime(String condition, List<Long> arguments, Optional<String> inU
         "(i.logged_at + 1000 * %s) %% %d BETWEEN ? AND ?"
             .formatted(offsetSeconds(rules), Duration.ofDays(1).toMillis()),
         List.of(start, start + length.toMillis() - 1),
-        Optional.empty());
+        offsetsOf(rules)
+            .map(offset ->
+                "t"
+                    + clock
+                        .minusSeconds(offset.getTotalSeconds())
+                        .format(DateTimeFormatter.ISO_LOCAL_TIME))
+            .map(text -> length.toSeconds() == 1 ? text : text.substring(0, "tHH:mm".length()))
+            .toList());
+  }
+
+  /** Returns the zone's offsets with and without daylight saving time. */
+  private static Stream<ZoneOffset> offsetsOf(ZoneRules rules) {
+    return Stream.of(FIRST, FIRST.plus(Duration.ofDays(182))).map(rules::getOffset).distinct();
   }
 
   /** Returns SQL for the zone's offset at an entry's time. SQLite knows no zones. */
