@@ -66,4 +66,7 @@ public final class Reasons {
 
   /** A UnitSet's deletion waits for its final backup, or for the end of its protection. */
   public static final String DELETING = "Deleting";
+
+  /** The Event of a Database or DatabaseUser that is deleted without its pending drop. */
+  public static final String NOT_DROPPED = "NotDropped";
 }

@@ -85,6 +85,40 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aCancelledDropHasNotSucceeded() {
+    String reader = ORDERS + "/database-users/orders-reader";
+    String object = "shop/databaseusers/orders-reader";
+    String uid = stored(object).at("/metadata/uid").asText();
+    JsonNode drop = developer.delete(reader + "?drop=true&confirm=reader").ok();
+    JsonNode cancel = developer.delete(reader + "?drop=false").ok();
+
+    server.apply(
+        "/api/v1/namespaces/shop/events/cancelled",
+        json(
+            "{'apiVersion':'v1','kind':'Event','metadata':{'name':'cancelled'},'reason':'NotDropped','message':'Its drop was cancelled.','involvedObject':{'namespace':'shop','uid':'%s'}}"
+                .formatted(uid)));
+    patch(object, "{'metadata':{'finalizers':null}}");
+
+    eventually(() ->
+        assertHas(
+            developer.get("/me/changes/" + drop.path("id")).ok(),
+            "{'state':'failed','message':'DatabaseUser orders-reader was not dropped: Its drop was cancelled.'}"));
+    eventually(() ->
+        assertHas(developer.get("/me/changes/" + cancel.path("id")).ok(), "{'state':'succeeded'}"));
+  }
+
+  @Test
+  void anUnavailableOperationNamesNoCommand() {
+    patch("shop/unitsets/orders", "{'spec':{'pause':true}}");
+
+    assertThat(
+            one(owner.get(ORDERS + "/operations").ok().path("offers"), "id", "hibernate")
+                .toString())
+        .contains("is paused")
+        .doesNotContain("upm resume");
+  }
+
+  @Test
   void aRefusalNamesTheOperationThatRemovesItsCause() {
     HubTestClient.Answer refusal = owner.post(SHOP + "/unitsets/archive/backups", "{}");
 

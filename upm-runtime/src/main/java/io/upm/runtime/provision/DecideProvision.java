@@ -8,6 +8,7 @@ import io.upm.api.Owners;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.ProvisionStatus.AppliedStatus;
+import io.upm.api.Reasons;
 import io.upm.api.StandbyReasons;
 import io.upm.runtime.kube.SecretKeys;
 import io.upm.runtime.provision.ProvisionDecision.Blocker;
@@ -327,19 +328,27 @@ final class DecideProvision {
     }
     boolean neverApplied = known.applied().isEmpty() && known.pendingCall().isEmpty();
     boolean isSystemAccount = !view.problems().isEmpty();
-    if (!declared.spec().dropsOnDelete() || neverApplied || isSystemAccount || !view.setExists()) {
+    Instant dropAt =
+        Instant.parse(declared.meta().getDeletionTimestamp()).plus(ProvisionSpec.DROP_DELAY);
+    if (neverApplied || isSystemAccount || !view.setExists()) {
       return notReady(DROPPING, "there is nothing to drop").withFinalizer(FinalizerChange.REMOVE);
     }
+    if (!declared.spec().dropsOnDelete()) {
+      // The policy may also have changed just before the deletion.
+      boolean wasPending = (!view.now().isBefore(dropAt) || hasReportedDrop()) && !mayHaveRunCall();
+      return (wasPending
+              ? notReady(Reasons.NOT_DROPPED, "Its drop was cancelled.")
+              : notReady(DROPPING, "there is nothing to drop"))
+          .withFinalizer(FinalizerChange.REMOVE);
+    }
     if (view.primary().isStandby()) {
-      return notReady(DROPPING, "Only the source of this standby can drop it.")
+      return notReady(Reasons.NOT_DROPPED, "Only the source of this standby can drop it.")
           .withFinalizer(FinalizerChange.REMOVE);
     }
     if (view.declaredByOther()) {
-      return notReady(DROPPING, "It is not dropped, because another object declares it.")
+      return notReady(Reasons.NOT_DROPPED, "It is not dropped, because another object declares it.")
           .withFinalizer(FinalizerChange.REMOVE);
     }
-    Instant dropAt =
-        Instant.parse(declared.meta().getDeletionTimestamp()).plus(ProvisionSpec.DROP_DELAY);
     if (view.now().isBefore(dropAt)) {
       return notReady(
               DROPPING,
@@ -359,6 +368,24 @@ final class DecideProvision {
         .map(call -> followDrop(order, call))
         .orElseGet(
             () -> recordThenCreate(order, notReady(DROPPING, "dropping on " + order.unit())));
+  }
+
+  private boolean mayHaveRunCall() {
+    return known
+        .pendingCall()
+        .filter(name ->
+            view.call(name)
+                .map(GrpcCall::getStatus)
+                .filter(status -> status.phase() == GrpcCallStatus.Phase.FAILED)
+                .isEmpty())
+        .isPresent();
+  }
+
+  private boolean hasReportedDrop() {
+    return Optional.ofNullable(view.status())
+        .flatMap(status -> Conditions.find(status.conditions(), ProvisionReport.READY))
+        .filter(ready -> DROPPING.equals(ready.getReason()))
+        .isPresent();
   }
 
   private ProvisionDecision followDrop(ProvisionCall order, GrpcCall call) {

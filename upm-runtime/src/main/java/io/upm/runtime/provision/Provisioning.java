@@ -18,11 +18,13 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.Reasons;
 import io.upm.api.UnitLabels;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.DeletedResources;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.ReconcileTrigger;
 import io.upm.runtime.kube.ReconcilerEnvironment;
@@ -68,6 +70,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
 
   private final KubernetesClient client;
   private final RuntimeMetrics metrics;
+  private final Events events;
   private final EngineRegistry engines;
   private final UnitIndex units;
   private final TopologyObjects topologies;
@@ -91,6 +94,7 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       ProvisionKind<R> kind) {
     this.client = environment.client();
     this.metrics = environment.metrics();
+    this.events = environment.events();
     this.engines = engines;
     this.units = units;
     this.topologies = topologies;
@@ -298,6 +302,12 @@ final class Provisioning<R extends CustomResource<?, ProvisionStatus>> {
       observer
           .set(declared)
           .ifPresent(set -> plan.dropCallsForRemovedUnits(view, set).forEach(applier::create));
+    }
+    if (plan.decision().reason().equals(Reasons.NOT_DROPPED)) {
+      // The object gets no further status, so only this tells its deletion from a drop.
+      var note =
+          new Events.Note(/* warning= */ false, Reasons.NOT_DROPPED, plan.decision().message());
+      events.publish(view.declared().object(), List.of(note), view.now());
     }
     if (plan.decision().finalizer() != FinalizerChange.NONE) {
       patchFinalizer(view.declared(), plan.decision());

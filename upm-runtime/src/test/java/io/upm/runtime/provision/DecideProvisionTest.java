@@ -19,6 +19,7 @@ import io.upm.api.GrpcCallStatus.Phase;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.Reasons;
 import io.upm.runtime.provision.PrimaryUnit.Candidate;
 import io.upm.runtime.provision.ProvisionDecision.FinalizerChange;
 import io.upm.runtime.provision.ProvisionDecision.Step;
@@ -290,6 +291,17 @@ class DecideProvisionTest {
             List.of(),
             NOW);
     assertThat(DecideProvision.decide(gone).finalizer()).isEqualTo(FinalizerChange.REMOVE);
+  }
+
+  @Test
+  void aCancelledDropIsReportedUnlessItMayHaveRun() {
+    DatabaseUser retained = leaving(given(user("deletionPolicy: Retain")));
+    assertThat(DecideProvision.decide(view(retained)).reason()).isEqualTo(Reasons.NOT_DROPPED);
+
+    DatabaseUser dropping = leaving(given(user("deletionPolicy: Delete")));
+    noted(view(dropping));
+    dropping.setSpec(retained.getSpec());
+    assertThat(DecideProvision.decide(view(dropping)).reason()).isEqualTo(DecideProvision.DROPPING);
   }
 
   @Test

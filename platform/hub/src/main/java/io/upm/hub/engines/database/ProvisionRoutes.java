@@ -347,7 +347,9 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
               .in(set.project())
               .then(command);
     }
-    change.write(ClusterWrite.delete(object));
+    if (drop || !object.isMarkedForDeletion()) {
+      change.write(ClusterWrite.delete(object));
+    }
     generatedOwner(set, object).map(owner -> describeOwner(owner, drop)).ifPresent(change::warn);
     return drop
         ? change
@@ -364,7 +366,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
             .describe("Stop managing the %s %s.".formatted(noun, inEngine(object)), command)
             .warn(
                 (type == DatabaseUser.class
-                        ? "The user stays in %s, and can still sign in with its password and use its privileges. To end its access, drop it instead."
+                        ? "The user stays in %s, and can still sign in with its password and use its privileges. The Secrets that UPM has generated for it are deleted. To end its access, drop it instead."
                         : "The database stays in %s as it is.")
                     .formatted(set.name()));
   }
@@ -396,7 +398,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
   private static String describeLostAccess(RequestedSet set) {
     boolean hasHosts =
         set.engine().map(EngineSpec::users).filter(EngineSpec.Provisioning::host).isPresent();
-    return " Its clients then lose their access to all units."
+    return " Its clients then lose their access to all units. If it owns objects, the engine may keep it without a login."
         + (hasHosts
             ? " An account with this name and another host stays, but its clients may have to reconnect."
             : "");

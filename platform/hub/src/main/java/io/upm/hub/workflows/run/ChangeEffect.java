@@ -2,8 +2,10 @@ package io.upm.hub.workflows.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fabric8.kubernetes.api.model.Event;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
+import io.upm.api.Reasons;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ClusterRoutes;
@@ -40,10 +42,28 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
     return written.stream()
         .filter(WrittenObject::isReadBack)
         .flatMap(object -> Stream.concat(Stream.of(object), ownerOf(object, cluster).stream()))
-        .map(object -> object.progress(cluster.findJson(object.path()).orElseGet(HubJson::object)))
+        .map(object -> progressOf(object, cluster))
         .filter(progress -> progress.state() != WrittenObject.State.DONE)
         .findFirst()
         .orElse(ofSet);
+  }
+
+  /** A Database or a user is gone after a drop, but also after that has been cancelled. */
+  private WrittenObject.Progress progressOf(WrittenObject object, UserCluster cluster) {
+    JsonNode live = cluster.findJson(object.path()).orElseGet(HubJson::object);
+    if (!object.kind().startsWith("Database") || !object.isGone(live)) {
+      return object.progress(live);
+    }
+    String events =
+        "%s?fieldSelector=involvedObject.uid%%3D%s,reason%%3D%s"
+            .formatted(
+                ResourcePath.of(Event.class).collection(text("project")),
+                object.uid(),
+                Reasons.NOT_DROPPED);
+    return cluster.listJson(events).stream()
+        .findFirst()
+        .map(event -> object.progressIfNotDropped(event.path("message").asText()))
+        .orElseGet(() -> object.progress(live));
   }
 
   /** Kubernetes deletes a Database's generated owner after it, and until then it can sign in. */

@@ -101,7 +101,7 @@ public record WrittenObject(
    * @param live empty if the object doesn't exist
    */
   public Progress progress(JsonNode live) {
-    boolean gone = uid.isEmpty() || !live.at("/metadata/uid").asText().equals(uid);
+    boolean gone = isGone(live);
     // The only patch of a Backup discards it.
     if (isDeletion() || (kind.equals("Backup") && verb != ClusterWrite.Verb.CREATE)) {
       if (gone) {
@@ -123,6 +123,15 @@ public record WrittenObject(
       case "UnitSet" -> Progress.DONE;
       default -> ofReadiness(live);
     };
+  }
+
+  boolean isGone(JsonNode live) {
+    return uid.isEmpty() || !live.at("/metadata/uid").asText().equals(uid);
+  }
+
+  /** The only patch of a Database or user that is being deleted cancels its drop. */
+  Progress progressIfNotDropped(String cause) {
+    return isDeletion() ? report(State.FAILED, "was not dropped", cause) : Progress.DONE;
   }
 
   private Progress ofCall(JsonNode status) {
