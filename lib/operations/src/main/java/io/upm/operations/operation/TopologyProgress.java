@@ -64,9 +64,8 @@ public record TopologyProgress(
         .orElseThrow(() ->
             new ViewException(
                 ViewException.Kind.REFUSED,
-                "%1$s has no ready replica to switch over to. To see its units, run: upm status %1$s -n %2$s"
-                    .formatted(
-                        topology.getMetadata().getName(), topology.getMetadata().getNamespace())));
+                "%s has no ready replica to switch over to."
+                    .formatted(topology.getMetadata().getName())));
   }
 
   /** The progress of a switchover or a promotion. */

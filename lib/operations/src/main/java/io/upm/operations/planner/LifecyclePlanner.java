@@ -23,9 +23,19 @@ public final class LifecyclePlanner {
 
   public static OperationPlan restart(Target target, Restart restart, Instant now) {
     OperationPlan plan = needingUnits(target);
+    List<String> stopped =
+        target.replicasFirst().stream()
+            .filter(unit -> !unit.getSpec().running())
+            .map(unit -> unit.getMetadata().getName())
+            .filter(restart.units()::contains)
+            .toList();
+    stopped.forEach(unit ->
+        plan.warn(
+            "%s is stopped. Its Pod is replaced, and it stays stopped.".formatted(unit),
+            " To start it, run: upm start " + unit));
     if (target.units().size() == 1 || (!target.whole() && target.name().equals(target.source()))) {
-      restart
-          .units()
+      restart.units().stream()
+          .filter(unit -> !stopped.contains(unit))
           .forEach(unit -> plan.warn("Writes fail or wait until %s is back.".formatted(unit)));
     } else {
       target.blockedCommits().warning(restart.units(), target.source()).ifPresent(plan::warn);

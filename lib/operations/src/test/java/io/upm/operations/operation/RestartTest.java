@@ -12,6 +12,8 @@ import io.upm.api.UnitSet;
 import io.upm.operations.RelatedObjects;
 import io.upm.operations.Snapshot;
 import io.upm.operations.ViewException;
+import io.upm.operations.planner.LifecyclePlanner;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,21 @@ class RestartTest {
     UnitSet set = TestManifests.set("spec/updateStrategy={rollingUpdate: {partition: 2}}");
 
     assertThat(Restart.of(set(set, "db-0"), false).units()).containsExactly("db-2");
+  }
+
+  @Test
+  void saysThatAStoppedUnitStaysStopped() {
+    Unit stopped =
+        TestManifests.unit(
+            "kind: Unit\nmetadata: {name: db-0, namespace: demo}\nspec: {startup: false}");
+    var target =
+        new Target(
+            "demo", "db", Optional.of(TestManifests.set()), true, List.of(stopped), List.of(), "");
+
+    assertThat(
+            LifecyclePlanner.restart(target, Restart.of(target, false), Instant.EPOCH)
+                .warningsWithoutCommands())
+        .containsExactly("db-0 is stopped. Its Pod is replaced, and it stays stopped.");
   }
 
   @Test
