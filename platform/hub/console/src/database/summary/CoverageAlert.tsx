@@ -21,7 +21,9 @@ export function CoverageAlert() {
   return (
     <Alert variant="warning" isInline component="p" title={title}>
       {coverage.findings.map(({ reason }) => t(`coverage.reason.${reason}`)).join(' ')}{' '}
-      <Link to={databasePath(path, 'backups')}>{t('coverage.fix')}</Link>
+      {coverage.findings.some(({ reason }) => reason !== 'UnitsWithoutBackup') && (
+        <Link to={databasePath(path, 'backups')}>{t('coverage.fix')}</Link>
+      )}
     </Alert>
   );
 }

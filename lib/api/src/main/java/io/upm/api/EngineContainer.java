@@ -79,4 +79,10 @@ public record EngineContainer(String type, String version, Container container) 
     int colon = name.lastIndexOf(':');
     return colon > name.lastIndexOf('/') ? name.substring(colon + 1) : "";
   }
+
+  /** Returns the mode of this container's Unit; empty for the engine's first one. */
+  public String modeIn(Unit unit) {
+    String mode = unit.getSpec().mode();
+    return mode == null || mode.isEmpty() ? settings().getOrDefault(Names.MODE_VARIABLE, "") : mode;
+  }
 }

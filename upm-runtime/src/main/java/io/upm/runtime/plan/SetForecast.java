@@ -91,7 +91,10 @@ public final class SetForecast {
     var plans = new ArrayList<UnitPlan>();
     Stream.concat(outcome.units().stream(), outcome.removed().stream().map(before::get))
         .sorted(Comparator.comparing(UnitLabels::ordinal))
-        .forEach(unit -> plans.add(plan(unit, order)));
+        .map(unit -> plan(unit, order))
+        // Such a unit has no Pod that could keep running.
+        .filter(plan -> !(hibernates() && plan.fate() == Fate.KEPT))
+        .forEach(plans::add);
     return plans;
   }
 
@@ -108,12 +111,16 @@ public final class SetForecast {
         .engine()
         .flatMap(engine -> IndependentUnits.warning(set, set.getSpec().units(), engine))
         .ifPresent(notes::add);
+    input.view().engines().engine().flatMap(this::independenceNote).ifPresent(notes::add);
     input
         .view()
         .engines()
         .engine()
         .flatMap(engine -> EndOfLife.warning(set.getSpec(), engine, input.view().now()))
         .ifPresent(notes::add);
+    if (hibernates() && outcome.problems().isEmpty() && units().isEmpty()) {
+      notes.add("the set stays hibernated");
+    }
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }
@@ -149,6 +156,21 @@ public final class SetForecast {
               : "on units that keep running, the new configuration takes effect immediately");
     }
     return notes;
+  }
+
+  /** It is only for a change that adds such a unit. A proxy's units have no data. */
+  private Optional<String> independenceNote(Engine engine) {
+    UnitSet set = input.view().set();
+    boolean applies =
+        outcome.units().size() > Math.max(1, before.size())
+            && engine.proxy().isEmpty()
+            && !engine.backups().isEmpty()
+            && outcome.units().stream()
+                .allMatch(unit -> IndependentUnits.isChosenFor(unit, engine));
+    return Optional.of(
+            "its units are independent servers, and nothing is replicated. Connection Secrets, declared databases and users, and the set's backups use only %s, but a Service of the whole set leads to any unit"
+                .formatted(Names.unit(set.getMetadata().getName(), 0)))
+        .filter(_ -> applies);
   }
 
   /** Returns the changed configuration files. Units with identical changes are grouped. */
@@ -270,11 +292,11 @@ public final class SetForecast {
               : blockingReason(unit);
       case REPLACED -> source ? "it is the primary, so it goes last" : "";
       case MADE -> before.containsKey(name) ? "the unit has no Pod" : "";
-      case KEPT, REMOVED ->
+      case REMOVED ->
           hibernates() && !outcome.removed().contains(name)
               ? "the set hibernates, and keeps its volumes"
               : "";
-      case RESIZED -> "";
+      case KEPT, RESIZED -> "";
     };
   }
 

@@ -8,6 +8,7 @@ import io.upm.api.Conditions;
 import io.upm.api.DatabaseUserSpec.PasswordReference;
 import io.upm.api.EngineContainer;
 import io.upm.api.GrpcCall;
+import io.upm.api.Names;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
@@ -27,6 +28,7 @@ import io.upm.runtime.topology.TopologyObjects.TopologyState;
 import io.upm.runtime.topology.standby.StandbyRole;
 import io.upm.runtime.unit.UnitIndex;
 import io.upm.runtime.validation.AccountUsers;
+import io.upm.runtime.validation.IndependentUnits;
 import io.upm.spi.Problem;
 import io.upm.spi.action.ProvisionDescriptor;
 import java.time.Duration;
@@ -82,7 +84,9 @@ final class ProvisionObserver {
             : PrimaryUnit.pick(
                 set,
                 units.stream().map(ProvisionObserver::candidate).toList(),
-                topology.map(TopologyState::source));
+                topology
+                    .map(TopologyState::source)
+                    .or(() -> engine.flatMap(one -> firstIndependentUnit(set, units, one))));
     List<String> systemUsers =
         any.flatMap(EngineContainer::of)
             .flatMap(container -> engine.map(one -> AccountUsers.all(one.descriptor(), container)))
@@ -211,6 +215,15 @@ final class ProvisionObserver {
             .map(ProvisionStatus::applied)
             .map(applied -> Instant.parse(applied.time()))
             .map(time -> driftChecks.next(declared.meta().getUid(), time, clock.instant())));
+  }
+
+  /** The connection Secrets of a set of independent units name the first one. */
+  private static Optional<String> firstIndependentUnit(
+      String set, List<Unit> units, Engine engine) {
+    return Optional.of(Names.unit(set, 0))
+        .filter(_ ->
+            units.size() > 1
+                && units.stream().allMatch(unit -> IndependentUnits.isChosenFor(unit, engine)));
   }
 
   private static Candidate candidate(Unit unit) {

@@ -54,7 +54,7 @@ final class LostData {
     Optional<Health> health = pod.filter(UnitConditions::isPodReady).flatMap(_ -> running(view));
     Optional<String> hasData = health.map(one -> one.facts().get(Health.HAS_DATA));
     boolean isMember =
-        hasTopology(engine, UnitDocuments.mode(unit, container.get()))
+        hasTopology(engine, container.get().modeIn(unit))
             || pod.filter(LostData::hasRole).isPresent();
     if (name(unit, engine).isEmpty() || (isMember && health.isPresent() && hasData.isEmpty())) {
       return null;
@@ -132,7 +132,7 @@ final class LostData {
   static List<String> copies(Unit unit, Engine engine) {
     int own = UnitLabels.ordinal(unit);
     int count = UnitLabels.count(unit);
-    String mode = EngineContainer.of(unit).map(one -> UnitDocuments.mode(unit, one)).orElse("");
+    String mode = EngineContainer.of(unit).map(one -> one.modeIn(unit)).orElse("");
     Optional<String> set = UnitLabels.set(unit);
     if (set.isEmpty() || !hasTopology(engine.descriptor(), mode)) {
       return List.of();

@@ -50,7 +50,7 @@ record PodRecipe(
    */
   static void record(UnitView view, UnitSubject subject, ConfigMap desired) {
     Unit unit = view.unit();
-    String mode = UnitDocuments.mode(unit, subject.container());
+    String mode = subject.container().modeIn(unit);
     boolean needsNoFencing =
         !LostData.hasTopology(subject.engine().descriptor(), mode)
             || (UnitLabels.topologyMode(unit).isPresent()

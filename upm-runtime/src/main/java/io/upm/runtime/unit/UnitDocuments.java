@@ -68,7 +68,7 @@ public final class UnitDocuments {
         0,
         container.type(),
         subject.version().toString(),
-        mode(unit, container),
+        container.modeIn(unit),
         unit.getSpec().running(),
         unit.getSpec().restoreFrom() != null,
         identity(unit),
@@ -108,14 +108,6 @@ public final class UnitDocuments {
     return settings;
   }
 
-  /** Returns the replication or cluster mode. An empty string means the engine's first mode. */
-  static String mode(Unit unit, EngineContainer container) {
-    String mode = unit.getSpec().mode();
-    return mode == null || mode.isEmpty()
-        ? container.settings().getOrDefault(Names.MODE_VARIABLE, "")
-        : mode;
-  }
-
   /**
    * Returns the document for a Pod from an older template. The fields that depend on the Pod stay
    * as stored, and those that can change in a running Pod are updated.
@@ -153,7 +145,7 @@ public final class UnitDocuments {
   /** Returns the group that a Unit's template puts it in. */
   public static Optional<SetGroup> group(Unit unit, String set, Engine engine) {
     return EngineContainer.of(unit)
-        .flatMap(container -> engine.group(set, mode(unit, container), container.settings()));
+        .flatMap(container -> engine.group(set, container.modeIn(unit), container.settings()));
   }
 
   /** Returns the document in the Unit's ConfigMap, which its agent was sent last. */

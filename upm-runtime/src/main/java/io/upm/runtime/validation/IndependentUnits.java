@@ -1,5 +1,6 @@
 package io.upm.runtime.validation;
 
+import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -60,10 +61,19 @@ public final class IndependentUnits {
    */
   public static boolean includes(Unit unit, Engine engine, Set<String> inTopologies) {
     return !inTopologies.contains(unit.getMetadata().getName())
-        && Optional.ofNullable(unit.getSpec().mode())
-            .flatMap(engine.descriptor()::mode)
-            .filter(mode -> !mode.topologyKind().isEmpty())
-            .isEmpty();
+        && modeOf(unit, engine).filter(mode -> !mode.topologyKind().isEmpty()).isEmpty();
+  }
+
+  /** Whether no topology object will ever name the unit, because of its mode or its engine. */
+  public static boolean isChosenFor(Unit unit, Engine engine) {
+    return replicatedModes(engine).isEmpty()
+        || modeOf(unit, engine).filter(mode -> mode.topologyKind().isEmpty()).isPresent();
+  }
+
+  private static Optional<Mode> modeOf(Unit unit, Engine engine) {
+    return EngineContainer.of(unit)
+        .map(container -> container.modeIn(unit))
+        .flatMap(engine.descriptor()::mode);
   }
 
   private static List<String> replicatedModes(Engine engine) {

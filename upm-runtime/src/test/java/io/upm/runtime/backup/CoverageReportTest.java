@@ -152,6 +152,17 @@ class CoverageReportTest {
   }
 
   @Test
+  void theWindowOfIndependentUnitsIsThatOfTheBackedUpOne() {
+    set = set("db", "", "backup: {store: s3}");
+    succeeded("first", 11, "", "unit: db-0", 11);
+    units = List.of(unit(10, "now"), unit(10, day(10)));
+    units.get(0).getMetadata().setName("db-0");
+    units.get(1).getMetadata().setName("db-1");
+
+    assertThat(Objects.requireNonNull(report().window()).failing()).isFalse();
+  }
+
+  @Test
   void saysWhyASetNeedsNoBackups() {
     set = set("db", "upm.io/trial-of: b", "");
     assertThat(report().exemption()).isEqualTo(CoverageStatus.TEMPORARY);

@@ -111,7 +111,7 @@ public final class Forecasts {
             .collect(Collectors.toMap(claim -> claim.getMetadata().getName(), claim -> claim)));
   }
 
-  private ObservedSet view(UnitSet set, List<Unit> units) {
+  ObservedSet view(UnitSet set, List<Unit> units) {
     return new ObservedSet(
         set,
         new ObservedSet.Engines(List.of("acme"), Optional.of(engine)),

@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.upm.api.TestManifests;
+import io.upm.api.Unit;
+import io.upm.api.UnitSet;
 import io.upm.operations.operation.BlockedCommits;
 import io.upm.operations.plan.FieldChanges;
 import io.upm.operations.plan.PlanView.Fate;
 import io.upm.operations.plan.PlanView.FieldChange;
 import io.upm.operations.plan.PlanView.ObjectPlan;
 import io.upm.operations.plan.PlanView.UnitPlan;
+import io.upm.runtime.testing.AcmeEngine;
+import io.upm.runtime.unitset.Forecast;
+import io.upm.runtime.validation.IndependentUnits;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the plan that is reported for a current and a desired UnitSet. */
@@ -80,6 +88,44 @@ class PlanTest {
         .isNotEmpty()
         .allMatch(
             unit -> unit.fate() == Fate.REMOVED && unit.toString().contains("keeps its volumes"));
+  }
+
+  @Test
+  void aHibernatedSetHasNoPodThatKeepsRunning() {
+    UnitSet set = TestManifests.set(Forecasts.TOPOLOGY, "spec/hibernate=true");
+    List<Unit> units = Forecast.of(forecasts.view(set, List.of())).units();
+    var forecast =
+        new SetForecast(
+            new PlanInput(
+                forecasts.view(set, units),
+                Optional.of(set),
+                Optional.empty(),
+                Map.of(),
+                (_, _) -> List.of()));
+
+    assertThat(forecast.units()).isEmpty();
+    assertThat(forecast.notes()).contains("the set stays hibernated");
+  }
+
+  @Test
+  void onlyAModeWithoutATopologyHasIndependentUnitsForGood() {
+    var engine = new AcmeEngine();
+
+    assertThat(
+            Stream.of(
+                "spec/env/+={name: ARCH_MODE, value: single}",
+                Forecasts.TOPOLOGY,
+                "spec/pause=false"))
+        .map(change ->
+            Forecast.of(
+                    forecasts.view(
+                        TestManifests.set(
+                            change, "spec/units=" + (change.contains("pair") ? 2 : 1)),
+                        List.of()))
+                .units()
+                .getFirst())
+        .map(unit -> IndependentUnits.isChosenFor(unit, engine))
+        .containsExactly(true, false, false);
   }
 
   @Test

@@ -146,7 +146,7 @@ public final class CatalogCodec {
             .filter(status -> status.completionTime() != null)
             .max(Comparator.comparing(status -> Objects.toString(status.completionTime(), "")));
     Optional<ArchiveReport> report =
-        EngineReport.archiveOf(units)
+        EngineReport.archiveOf(unitsThatContinue(set, backups, units))
             .filter(one ->
                 one.lastObserved() == null
                     || set.logsUntil().filter(one.lastObserved()::isBefore).isEmpty())
@@ -157,6 +157,24 @@ public final class CatalogCodec {
                         new ArchiveReport(
                             State.FAILING, set.logsUntil().orElse(Instant.EPOCH), List.of())));
     return new StoredSet(namespace, name, set.backups(), isContinuous, report, List.of());
+  }
+
+  /** Independent units all report as primaries. A restore continues the last backup's unit. */
+  private static List<Unit> unitsThatContinue(
+      StoredSet set, List<Backup> backups, List<Unit> units) {
+    List<Unit> primaries =
+        units.stream().filter(unit -> EngineReport.of(unit).isArchiving()).toList();
+    if (primaries.size() < 2 || set.bases().isEmpty()) {
+      return units;
+    }
+    return backups.stream()
+        .filter(one -> one.getMetadata().getName().equals(set.bases().getLast().id()))
+        .flatMap(last ->
+            primaries.stream()
+                .filter(unit -> unit.getMetadata().getName().equals(last.getStatus().unit())))
+        .findFirst()
+        .map(List::of)
+        .orElse(units);
   }
 
   public static String setOf(Backup backup) {

@@ -39,11 +39,8 @@ public final class CoverageWarning {
                   : StatusWarning.of(message, backups));
       case ENGINE_WITHOUT_BACKUPS ->
           Optional.of(StatusWarning.of(message + " " + optOut, disposable));
-      case UNITS_WITHOUT_BACKUP,
-          SCHEDULE_SUSPENDED,
-          BACKUP_OVERDUE,
-          BACKUP_TOO_OLD,
-          TEST_RESTORE_FAILED ->
+      case UNITS_WITHOUT_BACKUP -> Optional.of(StatusWarning.of(message));
+      case SCHEDULE_SUSPENDED, BACKUP_OVERDUE, BACKUP_TOO_OLD, TEST_RESTORE_FAILED ->
           Optional.of(StatusWarning.of(message, backups));
       default -> Optional.empty();
     };

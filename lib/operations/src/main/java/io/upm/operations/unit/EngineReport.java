@@ -59,6 +59,11 @@ public record EngineReport(
                     Comparator.comparing(report -> Objects.requireNonNull(report.lastObserved()))));
   }
 
+  /** Whether the Unit is a primary that reports on its log archive now. */
+  public boolean isArchiving() {
+    return archiveReport().filter(report -> report.lastObserved() == null).isPresent();
+  }
+
   /** Whether the Unit is a primary that has found no backup for its logs to continue. */
   public boolean lacksBackup() {
     return archiveReport()
