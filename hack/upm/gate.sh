@@ -15,7 +15,7 @@ FEATURE_PRIORITY=(failover backup console scripts provisioning rollout plugins c
 FEATURE_MATCHING=(console scripts hub backup failover provisioning plugins cli)
 declare -A FEATURE_SOURCES=([console]='^platform/hub/console/|/openapi\.yaml$' [scripts]='^(upm$|hack/|images/)'
   [hub]='^platform/(hub|link)/|/(hub|hubclient|ticket|cli/cluster)/|/(hub|link)[^/]*\.yaml$'
-  [backup]='/(backup|recovery|archive|standby|binlog|clone|importing|store|mover|call|action)/'
+  [backup]='/(backup|recovery|archive|standby|ownership|folder|binlog|clone|importing|store|mover|call|action)/'
   [failover]='/(topology|replication|quorum|lease|cluster|sentinel|group|supervise|proxy|sync)/'
   [provisioning]='/(provision|account|connection|pki|project)/' [plugins]='^(lib/host|sdk/testkit|sdk/archetype)/|/(runtime|agent|cli|operations)/(plugin|author)/'
   [cli]='^(platform/cli|lib/operations)/')
