@@ -88,3 +88,19 @@ test('an earlier database is marked, and is restored although its name is in use
   const newest = list.items.find(({ restorable }) => restorable);
   expect((await preview).postDataJSON()).toMatchObject({ backup: newest?.name, until: 'latest' });
 });
+
+test('the latest state of a recreated database is its own', async () => {
+  const list = await api<BackupList>('olivia', 'GET', '/clusters/local/projects/shop/unitsets/orders/backups');
+  const newest = list.items.find(({ restorable }) => restorable)!;
+  const json = { ...list, items: [...list.items, { ...newest, name: 'of-the-earlier', earlierDatabase: true }] };
+  const page = await openAs('olivia', '/databases/local/shop/orders/backups', {
+    before: (page) => page.route(/\/api\/v1\/.*\/backups(\?|$)/, (route) => route.fulfill({ json })),
+  });
+  await see(row(page, 'of-the-earlier'));
+  await button(page, 'Restore…').click();
+  const preview = page.waitForResponse(/\/restores/);
+  await button(page.getByRole('dialog'), 'Review').click();
+
+  expect((await preview).request().postDataJSON()).toMatchObject({ backup: newest.name, until: 'latest' });
+  expect((await preview).ok()).toBe(true);
+});

@@ -49,11 +49,16 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   const unitsError =
     units === '' || Number.isInteger(units) ? undefined : t('form.rule.integer', { value: values.units });
   const isEarlier = target === 'backup' && backups.some((one) => one.name === values.backup && one.earlierDatabase);
+  // The name alone could also mean an earlier database, so this one is named by its newest backup.
+  const ownNewest =
+    target === 'latest' && list.items.some((one) => one.earlierDatabase)
+      ? restorable.find((one) => !one.earlierDatabase)?.name
+      : undefined;
   const body: Restore = {
     name: values.name.trim(),
     from: path.name,
-    backup: target === 'backup' ? values.backup : undefined,
-    until: target === 'time' ? time.until : isEarlier && values.laterLogs ? 'latest' : undefined,
+    backup: target === 'backup' ? values.backup : ownNewest,
+    until: target === 'time' ? time.until : ownNewest || (isEarlier && values.laterLogs) ? 'latest' : undefined,
     before: target === 'accident' ? before.accident : undefined,
     units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
