@@ -559,6 +559,19 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aNewNameSaysWhoAlreadyRefersToIt() {
+    String users = ORDERS + "/database-users";
+    developer
+        .post(users, Map.of("name", "jon", "options", Map.of("roles", "staff, reportng")))
+        .ok();
+
+    assertThat(developer.post(users + "?dryRun=true", Map.of("name", "reportng")).text())
+        .contains("The option roles of the user jon names reportng");
+    assertThat(developer.post(users + "?dryRun=true", Map.of("name", "report")).text())
+        .doesNotContain("jon");
+  }
+
+  @Test
   void aDeclaredOwnerKeepsItsGrantsAndOutlivesItsDatabase() {
     String databases = ORDERS + "/databases";
     Map<String, String> ledger = Map.of("name", "ledger", "owner", "clerk");

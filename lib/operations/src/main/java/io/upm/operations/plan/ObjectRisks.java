@@ -127,7 +127,7 @@ public final class ObjectRisks {
           add(
               !deletes && changes("/owner"),
               WIDENS_ACCESS,
-              "gives the user in spec.owner full access to its data. On some engines, that user can also create other databases");
+              "names an owner. If UPM creates that user, it gets full access to the data, and on some engines it can also create other databases");
       case "DatabaseUser" ->
           add(
               !deletes

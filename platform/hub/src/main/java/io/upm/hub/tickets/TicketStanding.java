@@ -213,9 +213,12 @@ record TicketStanding(
 
   private Optional<String> whyNotIndependent(DecidingUser decider) {
     Ticket.User requester = ticket.request().requester();
-    if (requester.id().equals(decider.user().id())
-        || requester.name().equalsIgnoreCase(decider.user().name())) {
+    if (requester.id().equals(decider.user().id())) {
       return Optional.of("You have requested this change, so another user must decide on it.");
+    }
+    if (requester.name().equalsIgnoreCase(decider.user().name())) {
+      return Optional.of(
+          "An earlier account with your name has requested this change, so another user must decide on it.");
     }
     if (decider.account().provisioned().isAfter(ticket.request().created())) {
       return Optional.of(

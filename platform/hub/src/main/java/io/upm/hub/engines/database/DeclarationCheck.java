@@ -56,9 +56,23 @@ record DeclarationCheck(RequestedSet set) {
   }
 
   /** The hub can't list the engine's accounts. */
-  private static String describeAdoption(String user) {
+  private String describeAdoption(String user) {
     return "If the engine already has an account %s, UPM takes it over. It gets the declared password and grants, and may keep other privileges."
-        .formatted(user);
+            .formatted(user)
+        + describeReferences(user);
+  }
+
+  /** An option that named a missing role, perhaps by mistake, applies to the new user. */
+  private String describeReferences(String name) {
+    return ProvisionRoutes.declared(set, DatabaseUser.class)
+        .flatMap(user ->
+            user.getSpec().options().entrySet().stream()
+                .filter(option ->
+                    List.of(option.getValue().strip().split("\\s*,\\s*", -1)).contains(name))
+                .map(option ->
+                    " The option %s of the user %s names %s, so that user may get its privileges."
+                        .formatted(option.getKey(), ProvisionRoutes.inEngine(user), name)))
+        .collect(Collectors.joining());
   }
 
   /** Refuses to delete a user that its Database would create again, with all privileges. */

@@ -125,7 +125,7 @@ record LifecycleOperations(RequestedSet set, Snapshot snapshot, MovedSourceGuard
     OperationPlan plan = LifecyclePlanner.setPaused(set.set(), /* paused= */ true);
     return operation(
         "pause",
-        "Holds back all changes of the spec. The database keeps running.",
+        "Holds back all changes of the spec. The database stays as it is.",
         new OperationForm(),
         plan.obstacle(),
         _ ->

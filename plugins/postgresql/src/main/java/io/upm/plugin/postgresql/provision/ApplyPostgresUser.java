@@ -57,7 +57,8 @@ public final class ApplyPostgresUser implements AgentAction<ApplyPostgresUser.Pa
 
   /** The options that are specific to PostgreSQL. */
   public record Options(
-      @JsonPropertyDescription("Comma-separated roles that the user is a member of.")
+      @JsonPropertyDescription(
+              "Comma-separated roles that the user is a member of. A missing role is created, so check the spelling.")
           @Nullable String roles,
       @JsonPropertyDescription(
               "Role that the user's sessions run as, and that owns what they create.")

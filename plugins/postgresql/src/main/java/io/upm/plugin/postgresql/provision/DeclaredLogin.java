@@ -86,7 +86,7 @@ final class DeclaredLogin {
       throw DeclaredNames.notAllowed(
           "name",
           name,
-          "another name, because the role of a dropped user with this name still has objects, privileges or members. To give them to this user, set options.inheritDropped to \"true\"");
+          "use another name, because the role of a dropped user with this name still has objects, privileges or members. To give them to this user, set options.inheritDropped to \"true\"");
     }
     alter("RESET upm.dropped");
   }
