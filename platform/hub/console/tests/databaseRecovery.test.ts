@@ -88,7 +88,7 @@ test('a viewer sees progress, results and accidents, and can start nothing', asy
     .first()
     .click();
   await see(row(page, 'public.prices_recovered').getByText('12,500'));
-  await see(page.locator('code', { hasText: /^UPDATE public.prices SET/ }));
+  await see(page.getByText('run: UPDATE public.prices SET'));
   await see(page.getByText('Database shop had no table itmes.'));
   await see(row(page, '<b>${cart}').getByRole('button', { name: /^Recover/, disabled: true }));
   await checkPage(page, 'recovery-results');
