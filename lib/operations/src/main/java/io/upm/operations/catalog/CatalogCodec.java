@@ -168,10 +168,12 @@ public final class CatalogCodec {
       return units;
     }
     return backups.stream()
-        .filter(one -> one.getMetadata().getName().equals(set.bases().getLast().id()))
+        .filter(one -> Objects.equals(one.getMetadata().getName(), set.bases().getLast().id()))
         .flatMap(last ->
             primaries.stream()
-                .filter(unit -> unit.getMetadata().getName().equals(last.getStatus().unit())))
+                .filter(unit ->
+                    last.getStatus().unit() != null
+                        && last.getStatus().unit().equals(unit.getMetadata().getName())))
         .findFirst()
         .map(List::of)
         .orElse(units);
