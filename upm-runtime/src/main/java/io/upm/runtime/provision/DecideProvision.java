@@ -375,7 +375,7 @@ final class DecideProvision {
         .pendingCall()
         .filter(name ->
             view.call(name)
-                .map(GrpcCall::getStatus)
+                .map(call -> call.getStatus())
                 .filter(status -> status.phase() == GrpcCallStatus.Phase.FAILED)
                 .isEmpty())
         .isPresent();
