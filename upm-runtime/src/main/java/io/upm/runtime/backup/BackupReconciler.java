@@ -397,7 +397,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
         fit != NodeFitness.UNFIT,
         units
             .engine(unit)
-            .filter(engine -> IndependentUnits.includes(unit, engine, fitness.keySet()))
+            .filter(engine -> IndependentUnits.includes(unit, engine, fitness::containsKey))
             .isPresent());
   }
 

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link CoverageReport} needs for a UnitSet's {@code status.coverage}. */
@@ -69,7 +70,7 @@ public final class CoverageObserver {
    *
    * @param next the status that is about to be written
    * @param cluster the sets that form one cluster with it
-   * @param inTopologies the names of the namespace's units that a topology reports
+   * @param isInTopology whether a topology reports a unit's name
    */
   public Optional<CoverageStatus> observe(
       UnitSet set,
@@ -77,7 +78,7 @@ public final class CoverageObserver {
       List<Unit> units,
       Engine engine,
       List<UnitSet> cluster,
-      Set<String> inTopologies,
+      Predicate<String> isInTopology,
       Instant now) {
     BackupIndex index = backups;
     InformerEventSource<BackupSchedule, UnitSet> source = schedules;
@@ -93,7 +94,9 @@ public final class CoverageObserver {
                     observed,
                     units,
                     units.stream()
-                        .filter(unit -> IndependentUnits.includes(unit, engine, inTopologies))
+                        .filter(unit ->
+                            units.size() > 1
+                                && IndependentUnits.includes(unit, engine, isInTopology))
                         .map(unit -> unit.getMetadata().getName())
                         .sorted()
                         .toList(),

@@ -474,7 +474,8 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
                 view.units(),
                 engine,
                 setsOfCluster(view, engine),
-                topologies.fitness(view.set().getMetadata().getNamespace()).keySet(),
+                unit ->
+                    topologies.fitness(view.set().getMetadata().getNamespace()).containsKey(unit),
                 view.now()))
         .map(status::withCoverage)
         .orElse(status);

@@ -10,7 +10,7 @@ import io.upm.spi.engine.Mode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The rules for a UnitSet with several units and no mode. Users of other operators expect replicas,
@@ -57,11 +57,12 @@ public final class IndependentUnits {
   /**
    * Whether a unit shares its data with no other one, in any mode that the user has chosen.
    *
-   * @param inTopologies the names of the namespace's units that a topology reports
+   * @param isInTopology whether a topology reports a unit's name. It is asked only if the mode has
+   *     none
    */
-  public static boolean includes(Unit unit, Engine engine, Set<String> inTopologies) {
-    return !inTopologies.contains(unit.getMetadata().getName())
-        && modeOf(unit, engine).filter(mode -> !mode.topologyKind().isEmpty()).isEmpty();
+  public static boolean includes(Unit unit, Engine engine, Predicate<String> isInTopology) {
+    return modeOf(unit, engine).filter(mode -> !mode.topologyKind().isEmpty()).isEmpty()
+        && !isInTopology.test(unit.getMetadata().getName());
   }
 
   /** Whether no topology object will ever name the unit, because of its mode or its engine. */

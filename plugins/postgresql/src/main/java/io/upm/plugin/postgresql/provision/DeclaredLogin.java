@@ -77,7 +77,7 @@ final class DeclaredLogin {
     alter("SET upm.dropped TO 'on'");
   }
 
-  /** A role that an administrator has given a login again is no longer a dropped one. */
+  /** A marked role that can log in is in use, because only an administrator gives it a login. */
   void takeOverIfDropped(boolean isAllowed) {
     if (!"t".equals(existing.get("dropped"))) {
       return;
