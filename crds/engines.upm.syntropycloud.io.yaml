@@ -310,6 +310,9 @@ spec:
                   databaseTerm:
                     description: The engine's word for what a Database declares.
                     type: string
+                  fixedPasswords:
+                    description: True if the plugin can't rotate passwords.
+                    type: boolean
                   requiredSettings:
                     description: Environment variables that a set must have.
                     items:

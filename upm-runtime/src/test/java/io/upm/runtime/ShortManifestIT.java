@@ -83,6 +83,37 @@ class ShortManifestIT extends WithControllers {
   }
 
   @Test
+  void aPasswordIsRotatedOnlyIfThePluginCanChangeItInTheEngine() {
+    Map<String, String> passwords = values("shop-secret");
+    scene.runtime().engine().rotatesPasswords = false;
+
+    requestRotation("first");
+
+    await()
+        .atMost(SOON)
+        .untilAsserted(() ->
+            assertThat(cluster.get(UnitSet.class, "shop").getStatus().conditions())
+                .anyMatch(one -> one.getMessage().contains("The password was not rotated")));
+    assertThat(values("shop-secret")).isEqualTo(passwords);
+
+    scene.runtime().engine().rotatesPasswords = true;
+    requestRotation("second");
+
+    await().atMost(SOON).until(() -> !values("shop-secret").equals(passwords));
+    scene.awaitReady("shop", 1);
+  }
+
+  private void requestRotation(String request) {
+    cluster
+        .client()
+        .resource(cluster.get(UnitSet.class, "shop"))
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            "{\"metadata\":{\"annotations\":{\"upm.io/rotate-password\":\"%s\"}}}"
+                .formatted(request));
+  }
+
+  @Test
   void aDeletedCertificateIsBackWhenAPodNeedsIt() {
     cluster.remove(Secret.class, "shop-server-tls");
     cluster.client().resource(cluster.get(Pod.class, "shop-0")).delete();

@@ -327,7 +327,10 @@ public interface EnginePlugin {
   /** Returns the renderer of the configuration files, which must be pure. */
   ConfigRenderer config();
 
-  /** Agent side: returns how an instance is initialized, started, stopped and probed. */
+  /**
+   * Agent side: returns how an instance is initialized, started, stopped and probed. The runtime
+   * only asks the result whether it has {@link EngineLifecycle#liveAccounts}, and closes it.
+   */
   EngineLifecycle lifecycle(AgentContext context);
 
   /**

@@ -35,7 +35,10 @@ public record EngineTraits(
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonPropertyDescription(
             "Capabilities by mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. The empty key is for a set without a mode.")
-        Map<String, List<String>> capabilities) {
+        Map<String, List<String>> capabilities,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        @JsonPropertyDescription("True if the plugin can't rotate passwords.")
+        boolean fixedPasswords) {
 
   public EngineTraits {
     verifiableBackups = Lists.copy(verifiableBackups);

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,6 +88,12 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
         .filter(text -> text.strip().equalsIgnoreCase(SetBackupSpec.CONTINUOUS))
         .flatMap(_ -> engine.backupProfileOfNewSets(mode()))
         .filter(profile -> !profile.archiveSettings().isEmpty());
+  }
+
+  /** Whether the engine can archive logs in the set's mode, by a schedule or continuously. */
+  boolean hasEngineWithLogs() {
+    return Stream.concat(profile().stream(), engine.backupProfileOfNewSets(mode()).stream())
+        .anyMatch(one -> !one.logAction().isEmpty() || !one.archiveSettings().isEmpty());
   }
 
   /** Returns the action of the log backups, if the set has them. */

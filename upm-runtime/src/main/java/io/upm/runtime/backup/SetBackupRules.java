@@ -36,6 +36,19 @@ public final class SetBackupRules {
         .toList();
   }
 
+  /** A schedule of log backups suggests a point-in-time recovery, which needs a log archive. */
+  public static Optional<Problem> unusedLogSchedule(UnitSetSpec spec, Engine engine) {
+    return SetBackupPlan.of(spec, engine)
+        .filter(plan -> !plan.hasEngineWithLogs())
+        .map(plan -> plan.backup().logSchedule())
+        .map(schedule ->
+            new Problem(
+                "spec.backup.logSchedule",
+                schedule,
+                "remove it, because %s has no log archive, and can only be restored to the time of a backup"
+                    .formatted(spec.type())));
+  }
+
   private static List<Problem> checkAction(SetBackupPlan plan) {
     String type = plan.spec().type();
     var actions = new TreeSet<>(plan.engine().backups().keySet());

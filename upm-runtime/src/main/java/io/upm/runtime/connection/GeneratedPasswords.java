@@ -12,6 +12,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.UnitSet;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.kube.ForeignObjectException;
 import io.upm.runtime.kube.SecretData;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,10 +70,12 @@ public final class GeneratedPasswords {
    * Ensures a password for each account of a set. The set and its PVCs own the Secret, so that it
    * is deleted with the last of them.
    *
+   * @param problems gets the message for a rotation that would lock the plugin out
    * @throws ForeignObjectException if the user has a Secret of that name that lacks a required
    *     password
    */
-  public void ensureForSet(UnitSet set, EngineDescriptor engine) {
+  public void ensureForSet(UnitSet set, Engine provider, Consumer<String> problems) {
+    EngineDescriptor engine = provider.descriptor();
     String name = Names.passwordSecret(set.getMetadata().getName());
     List<String> users = AccountUsers.all(engine, set.getSpec());
     Secret live =
@@ -85,7 +89,15 @@ public final class GeneratedPasswords {
     Set<String> existing = SecretData.values(live).keySet();
     if (GeneratedSecrets.isGenerated(live)) {
       Optional<Account> administrator = engine.account("admin");
-      if (administrator.isPresent()) {
+      if (isRotationPending(set, live) && !provider.rotatesPasswords()) {
+        problems.accept(
+            "The password was not rotated, because the plugin of %s can't change it in the engine. Remove the request: kubectl annotate unitset %s -n %s %s-"
+                .formatted(
+                    engine.displayName(),
+                    set.getMetadata().getName(),
+                    set.getMetadata().getNamespace(),
+                    Names.ANNOTATION_ROTATE_PASSWORD));
+      } else if (administrator.isPresent()) {
         boolean isStandby =
             set.getStatus() != null
                 && Conditions.isTrue(set.getStatus().conditions(), ConditionTypes.STANDBY);
@@ -158,13 +170,14 @@ public final class GeneratedPasswords {
         .orElse("");
   }
 
+  private static boolean isRotationPending(HasMetadata owner, Secret live) {
+    return !rotationOf(owner).isEmpty() && !rotationOf(owner).equals(rotationOf(live));
+  }
+
   /** One write has both the password and the request, so that each request takes effect once. */
   private Secret rotateIfRequested(
       HasMetadata owner, Secret live, String key, RotationRequest request) {
-    String requested = rotationOf(owner);
-    if (request == RotationRequest.POSTPONE
-        || requested.isEmpty()
-        || requested.equals(rotationOf(live))) {
+    if (request == RotationRequest.POSTPONE || !isRotationPending(owner, live)) {
       return live;
     }
     var patch =
@@ -174,7 +187,7 @@ public final class GeneratedPasswords {
                     "resourceVersion",
                     live.getMetadata().getResourceVersion(),
                     "annotations",
-                    Map.of(Names.ANNOTATION_ROTATE_PASSWORD, requested)),
+                    Map.of(Names.ANNOTATION_ROTATE_PASSWORD, rotationOf(owner))),
             "data",
                 SecretData.encode(
                     request == RotationRequest.APPLY ? Map.of(key, newPassword()) : Map.of()));

@@ -128,6 +128,11 @@ public interface Engine {
     return Set.of();
   }
 
+  /** See {@link io.upm.spi.instance.EngineLifecycle#liveAccounts}. */
+  default boolean rotatesPasswords() {
+    return true;
+  }
+
   /** See {@link io.upm.spi.EnginePlugin#shell}. */
   default Optional<ClientShell> shell(ShellRequest request) {
     return Optional.empty();

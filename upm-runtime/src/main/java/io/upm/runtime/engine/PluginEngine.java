@@ -196,6 +196,11 @@ public final class PluginEngine implements Engine {
   }
 
   @Override
+  public boolean rotatesPasswords() {
+    return callPlugin("liveAccounts", plugin -> capabilities(plugin).rotatesPasswords());
+  }
+
+  @Override
   public Set<String> userOptionsWithAccounts() {
     return callPlugin(
         "userOptionsWithAccounts", plugin -> Set.copyOf(plugin.userOptionsWithAccounts()));

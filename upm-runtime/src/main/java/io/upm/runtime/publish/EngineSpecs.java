@@ -145,7 +145,8 @@ public final class EngineSpecs {
         requiredSettings(plugin),
         nameRule(plugin, Subject.DATABASE).orElse(null),
         nameRule(plugin, Subject.USER).orElse(null),
-        capabilitiesByMode(plugin));
+        capabilitiesByMode(plugin),
+        !capabilities(plugin).rotatesPasswords());
   }
 
   private static Map<String, List<String>> capabilitiesByMode(EnginePlugin plugin) {

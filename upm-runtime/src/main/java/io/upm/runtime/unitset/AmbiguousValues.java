@@ -10,6 +10,7 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.VerifySpec;
 import io.upm.records.size.TypedSize;
+import io.upm.runtime.backup.SetBackupRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.runtime.validation.Sizes;
@@ -125,7 +126,8 @@ public final class AmbiguousValues {
             checkResources("spec.resources", spec.resources()),
             Stream.ofNullable(spec.proxy())
                 .flatMap(proxy -> checkResources("spec.proxy.resources", proxy.resources())),
-            spec.extraContainers().stream().flatMap(AmbiguousValues::checkContainer))
+            spec.extraContainers().stream().flatMap(AmbiguousValues::checkContainer),
+            engine.flatMap(found -> SetBackupRules.unusedLogSchedule(spec, found)).stream())
         .flatMap(each -> each)
         .toList();
   }

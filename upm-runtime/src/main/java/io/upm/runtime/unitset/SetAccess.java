@@ -125,7 +125,7 @@ final class SetAccess {
           "the Secret with the passwords",
           () ->
               passwords.ensureForSet(
-                  view.set(), view.engines().engine().orElseThrow().descriptor()));
+                  view.set(), view.engines().engine().orElseThrow(), writes::refuse));
     }
   }
 

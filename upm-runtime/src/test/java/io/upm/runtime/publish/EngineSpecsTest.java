@@ -57,6 +57,11 @@ class EngineSpecsTest {
   }
 
   @Test
+  void publishesThatAPluginWithoutLiveAccountsHasFixedPasswords() {
+    assertThat(EngineSpecs.traits(new Described()).fixedPasswords()).isTrue();
+  }
+
+  @Test
   void givesEachActionItsPurpose() {
     assertThat(spec.actions())
         .extracting(action -> action.name() + " " + action.purpose())

@@ -50,6 +50,7 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   /** Whether it has the text parameter {@code motd}. */
   public boolean hasMotd;
 
+  public volatile boolean rotatesPasswords = true;
   public volatile String requiredSpi = ">=0.1.0 & <0.2.0";
 
   private static final List<String> ACTIONS = List.of("copy", "inspect", "polish", "shred");
@@ -119,6 +120,11 @@ public final class AcmeEngine implements Engine, EngineRegistry {
   @Override
   public List<Edition> editions() {
     return hasTwin ? List.of(new Edition("twin", "Twin", "3.1.0")) : List.of();
+  }
+
+  @Override
+  public boolean rotatesPasswords() {
+    return rotatesPasswords;
   }
 
   /** Gives it the action that checks an upgrade. */

@@ -9,7 +9,9 @@ import io.upm.api.UnitSet;
 import io.upm.api.UnitSpec;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.Problem;
+import io.upm.spi.action.BackupProfile;
 import io.upm.spi.engine.EngineVersion;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,21 @@ class AmbiguousValuesTest {
     assertThat(world.units.values()).hasSize(3).extracting(this::idle).containsOnly(seconds);
     assertThat(AmbiguousValues.notes(world.view())).isEmpty();
     assertThat(AmbiguousValues.added(world.view().set(), Optional.empty(), world.engine)).isEmpty();
+  }
+
+  @Test
+  void aLogScheduleIsRefusedUnlessTheEngineHasALogArchive() {
+    world.engine.backupProfile(BackupProfile.withoutLogs("copy"));
+    UnitSet set = world.edit("spec/backup={store: main, logSchedule: '*/5 * * * *'}").view().set();
+
+    assertThat(AmbiguousValues.added(set, Optional.empty(), world.engine))
+        .singleElement()
+        .asString()
+        .contains("spec.backup.logSchedule", "has no log archive");
+    assertThat(AmbiguousValues.added(set, Optional.of(set), world.engine)).isEmpty();
+
+    world.engine.backupProfile(new BackupProfile("copy", "polish", Map.of()));
+    assertThat(AmbiguousValues.added(set, Optional.empty(), world.engine)).isEmpty();
   }
 
   @Test

@@ -152,7 +152,8 @@ public interface EngineLifecycle extends AutoCloseable {
    * Returns the support for rotating passwords while the engine runs; empty if the plugin has none.
    * Without it, the engine keeps its initial passwords until they are changed in the engine, while
    * {@link AgentContext#accounts()} follows the Secret. Changing only the Secret then locks out the
-   * plugin and the other instances, so a plugin with accounts should implement this.
+   * plugin and the other instances, so a plugin with accounts should implement this. UPM itself
+   * doesn't rotate such a plugin's passwords.
    */
   default Optional<LiveAccounts> liveAccounts() {
     return Optional.empty();

@@ -8,6 +8,7 @@ import io.upm.spi.capability.BackupCapability;
 import io.upm.spi.capability.Capability;
 import io.upm.spi.capability.Capability.Kind;
 import io.upm.spi.instance.AgentContext;
+import io.upm.spi.instance.EngineLifecycle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,16 @@ public record PluginCapabilities(EnginePlugin plugin, AgentContext context) {
             declared(Kind.BACKUPS)
                 .map(backups -> ((BackupCapability) backups).methods().getFirst())
                 .map(method -> BackupProfile.withoutLogs(method.descriptor().name())));
+  }
+
+  /** Whether a running engine gets the passwords of a changed Secret. */
+  public boolean rotatesPasswords() {
+    try (EngineLifecycle lifecycle = plugin.lifecycle(context)) {
+      return lifecycle.liveAccounts().isPresent();
+    } catch (RuntimeException e) {
+      // Before SPI 0.1.5, a lifecycle only had to work in an agent. Not rotating is the safe side.
+      return false;
+    }
   }
 
   public boolean supportsStandby(String mode) {

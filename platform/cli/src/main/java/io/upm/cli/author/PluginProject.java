@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A plugin's Maven project on this machine. */
 final class PluginProject {
@@ -122,10 +123,20 @@ final class PluginProject {
           .environment()
           .merge(
               "MAVEN_OPTS",
-              "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED",
+              "--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED"
+                  + systemCasOption(),
               (own, added) -> added + " " + own);
     }
     return builder;
+  }
+
+  /** The system's Java trusts a mirror's private CA, and this one must too. */
+  private static String systemCasOption() {
+    return Stream.of("/etc/ssl/certs/java/cacerts", "/etc/pki/java/cacerts")
+        .filter(file -> Files.isReadable(Path.of(file)))
+        .findFirst()
+        .map(file -> " -Djavax.net.ssl.trustStore=" + file)
+        .orElse("");
   }
 
   /**

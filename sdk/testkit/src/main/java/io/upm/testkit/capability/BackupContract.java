@@ -63,7 +63,7 @@ final class BackupContract {
     bench.assertRecords("The server that was backed up", source, ContractBench.both(before, after));
     source.stop();
 
-    TestUnit copy = bench.emptyUnit("copy");
+    TestUnit copy = bench.unitWithOtherPasswords("copy");
     bench.restore(copy, ContractBench.locationOf(backup), Map.of());
     bench.assertRecords("The restored server", copy, before);
     runDataChecks(bench, copy, method, backup);
@@ -197,7 +197,7 @@ final class BackupContract {
         .doesNotThrowAnyException();
     unit.stop();
 
-    TestUnit copy = bench.emptyUnit("copy");
+    TestUnit copy = bench.unitWithOtherPasswords("copy");
     DataSafety.verify(
         "the other backup can still be restored", () -> bench.restore(copy, kept, Map.of()));
     bench.assertRecords("The other backup", copy, isIncremental ? inFirst : inLater);

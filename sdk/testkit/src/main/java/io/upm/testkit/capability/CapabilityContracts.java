@@ -139,7 +139,7 @@ public abstract class CapabilityContracts {
       return Stream.empty();
     }
     W workload = requireWorkload(kind, type);
-    return images(kind).stream()
+    return imagesOrSkip(kind).stream()
         .map(image ->
             UnitPlan.of(engine, image, subject.versions().getFirst())
                 .withMode(mode.get())
@@ -147,6 +147,15 @@ public abstract class CapabilityContracts {
         .map(plan -> adjust(plan, kind))
         .flatMap(plan ->
             checks.apply(workload, plan).stream().map(check -> test(kind, check, plan, workload)));
+  }
+
+  private List<String> imagesOrSkip(Kind kind) {
+    try {
+      return images(kind);
+    } catch (TestAbortedException e) {
+      System.out.printf("Skipped: the contract of %s.%n", kind.id());
+      throw e;
+    }
   }
 
   private boolean offers(Kind kind, String mode) {

@@ -80,6 +80,13 @@ final class ContractBench implements AutoCloseable {
     return unit;
   }
 
+  /** Like {@link #emptyUnit}, for a restore's target, whose passwords the backup doesn't have. */
+  TestUnit unitWithOtherPasswords(String set) throws Exception {
+    TestUnit unit = emptyUnit(set);
+    unit.usePassword("an0ther-" + TestUnit.PASSWORD);
+    return unit;
+  }
+
   /** Starts a new set, and lets the workload prepare it. */
   TestUnit runningUnit(String set) throws Exception {
     return startAndPrepare(emptyUnit(set));

@@ -53,7 +53,7 @@ final class LogArchiveContract {
   private static void assertRestores(
       ContractBench bench, String set, String backup, String target, List<Integer> expected)
       throws Exception {
-    TestUnit copy = bench.emptyUnit(set);
+    TestUnit copy = bench.unitWithOtherPasswords(set);
     bench.restore(copy, backup, Map.of(UNTIL, target));
     bench.assertRecords("The server that was restored until " + target, copy, expected);
     copy.stop();

@@ -51,7 +51,7 @@ import java.util.function.Supplier;
  * experimental.
  */
 public final class TestUnit implements AutoCloseable {
-  /** The password of every account. */
+  /** The password of the users that a workload creates, and the default one of UPM's accounts. */
   public static final String PASSWORD = "s3cret-that-must-not-show";
 
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
@@ -65,6 +65,7 @@ public final class TestUnit implements AutoCloseable {
   private final EngineLifecycle lifecycle;
   private final Map<String, Path> otherVolumes = new ConcurrentHashMap<>();
   private volatile UnitPlan plan;
+  private volatile String password = PASSWORD;
   private volatile Function<StoreLocation, ObjectStore> stores =
       _ -> {
         throw new UnsupportedOperationException("This test has given the unit no object store.");
@@ -105,7 +106,17 @@ public final class TestUnit implements AutoCloseable {
   }
 
   public Accounts accounts() {
-    return _ -> Optional.of(Password.of(PASSWORD));
+    return _ -> Optional.of(Password.of(password));
+  }
+
+  /** Returns the password of UPM's accounts, such as the administrator's. */
+  public String password() {
+    return password;
+  }
+
+  /** Gives UPM's accounts another password, as a new set has. Call it before the first start. */
+  public void usePassword(String value) {
+    password = value;
   }
 
   /** Returns the port for clients, which is the same on localhost and in the container. */

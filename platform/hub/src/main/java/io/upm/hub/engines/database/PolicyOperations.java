@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.DefaultsStatus;
+import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.SecretSpec;
 import io.upm.hub.api.ApiProblem;
@@ -19,6 +20,7 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.operation.SetEdit;
+import io.upm.operations.planner.KnownEngine;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -154,6 +156,13 @@ record PolicyOperations(RequestedSet set) {
     String foreign = "UPM didn't generate the password. Change it in Secret %s.".formatted(secret);
     Optional<String> obstacle =
         SetOperation.when(secret.isEmpty(), "It has no password.")
+            .or(() ->
+                SetOperation.when(
+                    set.knownEngine()
+                        .flatMap(KnownEngine::traits)
+                        .filter(EngineTraits::fixedPasswords)
+                        .isPresent(),
+                    "Its plugin can't rotate passwords."))
             .or(() ->
                 SetOperation.when(
                     !set.set()

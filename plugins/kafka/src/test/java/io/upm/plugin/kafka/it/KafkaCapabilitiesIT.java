@@ -96,7 +96,7 @@ class KafkaCapabilitiesIT extends CapabilityContracts {
 
     private static KafkaClients clients(TestUnit unit) {
       return new KafkaClients(
-          "127.0.0.1:" + unit.port(), unit.instance().user(KafkaEngine.ADMIN), TestUnit.PASSWORD);
+          "127.0.0.1:" + unit.port(), unit.instance().user(KafkaEngine.ADMIN), unit.password());
     }
 
     private record Group(String id, KafkaConsumer<String, String> consumer) implements Session {

@@ -37,17 +37,17 @@ final class MysqlWorkload extends JdbcWorkload implements RecoveryWorkload, Impo
 
   @Override
   protected Connection connect(TestUnit unit) throws SQLException {
-    return connect(unit, USER, DATABASE);
+    return connect(unit, USER, TestUnit.PASSWORD, DATABASE);
   }
 
   private static Connection connectAsAdmin(TestUnit unit) throws SQLException {
-    return connect(unit, unit.instance().user(MysqlEngine.ADMIN), "mysql");
+    return connect(unit, unit.instance().user(MysqlEngine.ADMIN), unit.password(), "mysql");
   }
 
-  private static Connection connect(TestUnit unit, String user, String database)
+  private static Connection connect(TestUnit unit, String user, String password, String database)
       throws SQLException {
     var login = new Properties();
-    login.putAll(Map.of("user", user, "password", TestUnit.PASSWORD, "socketTimeout", "90000"));
+    login.putAll(Map.of("user", user, "password", password, "socketTimeout", "90000"));
     return new NonRegisteringDriver()
         .connect("jdbc:mysql://127.0.0.1:%d/%s".formatted(unit.port(), database), login);
   }

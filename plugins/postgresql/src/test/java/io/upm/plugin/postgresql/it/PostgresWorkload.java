@@ -32,17 +32,17 @@ final class PostgresWorkload extends JdbcWorkload implements RecoveryWorkload, I
 
   @Override
   protected Connection connect(TestUnit unit) throws SQLException {
-    return connect(unit, OWNER, DATABASE);
+    return connect(unit, OWNER, TestUnit.PASSWORD, DATABASE);
   }
 
   private static Connection connectAsAdmin(TestUnit unit, String database) throws SQLException {
-    return connect(unit, unit.instance().user(PostgresEngine.ADMIN), database);
+    return connect(unit, unit.instance().user(PostgresEngine.ADMIN), unit.password(), database);
   }
 
-  private static Connection connect(TestUnit unit, String user, String database)
+  private static Connection connect(TestUnit unit, String user, String password, String database)
       throws SQLException {
     var login = new Properties();
-    login.putAll(Map.of("user", user, "password", TestUnit.PASSWORD, "socketTimeout", "90"));
+    login.putAll(Map.of("user", user, "password", password, "socketTimeout", "90"));
     return requireNonNull(
         new org.postgresql.Driver()
             .connect("jdbc:postgresql://127.0.0.1:%d/%s".formatted(unit.port(), database), login));

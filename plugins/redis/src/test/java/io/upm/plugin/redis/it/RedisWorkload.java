@@ -67,7 +67,7 @@ final class RedisWorkload implements ActivityWorkload, ImportWorkload {
   private static RedisSession open(TestUnit unit, Account account) throws RedisFailure {
     Instance instance = unit.instance();
     return RedisSession.open(
-        RedisLogin.local(instance, instance.user(account), Password.of(TestUnit.PASSWORD)),
+        RedisLogin.local(instance, instance.user(account), Password.of(unit.password())),
         Duration.ofSeconds(20));
   }
 

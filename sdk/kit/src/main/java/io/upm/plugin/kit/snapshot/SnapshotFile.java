@@ -29,7 +29,8 @@ public interface SnapshotFile {
 
   /**
    * Builds a data directory from a snapshot, while the engine is stopped. For {@code
-   * spec.restoreFrom}, it runs on each unit of the new set.
+   * spec.restoreFrom}, it runs on each unit of the new set. That set has its own passwords, so if
+   * the snapshot has those of UPM's accounts, set the ones of {@code context.accounts()}.
    *
    * @param newData the directory, which doesn't exist yet
    * @param origin the backup's location, which is the same on all units
