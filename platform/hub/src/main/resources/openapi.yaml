@@ -3087,7 +3087,7 @@ components:
       additionalProperties: false
     FormSchema: {type: object, additionalProperties: true, description: 'The JSON Schema of a form. It is an object whose properties are strings
         (with enum, pattern, minLength, maxLength), integers and numbers (with minimum, maximum), booleans, arrays, maps (additionalProperties)
-        or nested objects. Each may have a description and a default.'}
+        or nested objects. Each may have a description and a default. With x-accounts, a string is a comma-separated list of accounts or roles.'}
     Engine:
       type: object
       description: The descriptors that the runtime publishes for one version of a plugin, in the kind Engine.

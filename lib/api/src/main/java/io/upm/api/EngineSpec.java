@@ -198,5 +198,16 @@ public record EngineSpec(
     public Provisioning {
       privileges = Lists.copy(privileges);
     }
+
+    /**
+     * The keyword that marks an option whose value is a comma-separated list of accounts or roles.
+     */
+    public static final String ACCOUNTS_KEYWORD = "x-accounts";
+
+    /** Whether the value of an option names accounts or roles. */
+    public boolean namesAccounts(String option) {
+      return options != null
+          && options.path("properties").path(option).path(ACCOUNTS_KEYWORD).asBoolean();
+    }
   }
 }

@@ -559,13 +559,35 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aReviewSaysThatAMissingRoleWillBeCreated() {
+    String users = ORDERS + "/database-users";
+    String request =
+        json("{'name':'jon','options':{'roles':'shop, reportng','connectionLimit':'5'}}");
+    String change = json("{'grants':[],'options':{'roles':'reportng,staf'}}");
+
+    assertThat(developer.post(users, request).ok().path("warnings"))
+        .singleElement()
+        .asString()
+        .contains("The option roles names reportng", "will be created");
+    assertThat(developer.patch(users + "/orders-jon?dryRun=true", change).ok().path("warnings"))
+        .singleElement()
+        .asString()
+        .contains("The option roles names staf");
+  }
+
+  @Test
   void aNewNameSaysWhoAlreadyRefersToIt() {
     String users = ORDERS + "/database-users";
     developer
         .post(users, Map.of("name", "jon", "options", Map.of("roles", "staff, reportng")))
         .ok();
 
-    assertThat(developer.post(users + "?dryRun=true", Map.of("name", "reportng")).text())
+    assertThat(
+            developer
+                .post(users + "?dryRun=true", Map.of("name", "reportng"))
+                .ok()
+                .path("warnings")
+                .toString())
         .contains("The option roles of the user jon names reportng");
     assertThat(developer.post(users + "?dryRun=true", Map.of("name", "report")).text())
         .doesNotContain("jon");

@@ -64,27 +64,42 @@ final class ActionForms {
     return internal ? EngineSpec.Action.INTERNAL : EngineSpec.Action.GENERAL;
   }
 
-  /** Returns the fields of a declared database or user; empty if no action provisions it. */
-  Optional<EngineSpec.Provisioning> provisioning(Subject subject, boolean owner) {
+  /**
+   * Returns the fields of a declared database or user; empty if no action provisions it.
+   *
+   * @param accountOptions the options whose values are other accounts or roles
+   */
+  Optional<EngineSpec.Provisioning> provisioning(
+      Subject subject, boolean owner, Set<String> accountOptions) {
     return actions.stream()
         .filter(action -> action.provision().filter(one -> one.subject() == subject).isPresent())
         .findFirst()
-        .map(action -> provisioning(schema(action).path("properties"), owner));
+        .map(action -> provisioning(schema(action).path("properties"), owner, accountOptions));
   }
 
-  private static EngineSpec.Provisioning provisioning(JsonNode fields, boolean owner) {
+  private static EngineSpec.Provisioning provisioning(
+      JsonNode fields, boolean owner, Set<String> accountOptions) {
     JsonNode privileges =
         fields
             .path(ProvisionDescriptor.GRANTS)
             .at("/items/properties/%s/items/enum".formatted(ProvisionDescriptor.PRIVILEGES));
     return new EngineSpec.Provisioning(
         fields.get(ProvisionDescriptor.OPTIONS) instanceof ObjectNode options
-            ? withFlagsAsText(options)
+            ? withAccountsMarked(withFlagsAsText(options), accountOptions)
             : null,
         owner,
         fields.has(ProvisionDescriptor.HOST),
         fields.has(ProvisionDescriptor.GRANTS),
         privileges.valueStream().map(JsonNode::asText).toList());
+  }
+
+  private static ObjectNode withAccountsMarked(ObjectNode options, Set<String> accountOptions) {
+    for (String name : accountOptions) {
+      if (options.path("properties").path(name) instanceof ObjectNode option) {
+        option.put(EngineSpec.Provisioning.ACCOUNTS_KEYWORD, true);
+      }
+    }
+    return options;
   }
 
   /** The values of {@code spec.options} are strings, so a flag is a choice of two words. */

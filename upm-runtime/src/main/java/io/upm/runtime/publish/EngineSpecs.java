@@ -38,6 +38,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,8 +102,12 @@ public final class EngineSpecs {
                     NewSetDefaults.applyTo(entry.getKey(), plugin.revisedDefaults()),
                     List.copyOf(entry.getValue())))
             .toList(),
-        actions.provisioning(Subject.DATABASE, hasOwners(plugin)).orElse(null),
-        actions.provisioning(Subject.USER, /* owner= */ false).orElse(null),
+        actions
+            .provisioning(Subject.DATABASE, hasOwners(plugin), /* accountOptions= */ Set.of())
+            .orElse(null),
+        actions
+            .provisioning(Subject.USER, /* owner= */ false, plugin.userOptionsWithAccounts())
+            .orElse(null),
         editions(plugin, versions),
         traits(plugin));
   }

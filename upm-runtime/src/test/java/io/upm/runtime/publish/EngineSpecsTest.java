@@ -85,6 +85,14 @@ class EngineSpecsTest {
   }
 
   @Test
+  void marksTheOptionsThatNameAccounts() {
+    JsonNode options = Objects.requireNonNull(Objects.requireNonNull(spec.users()).options());
+
+    assertThat(options.at("/properties/roles/x-accounts").asBoolean()).isTrue();
+    assertThat(options.at("/properties/locked").has("x-accounts")).isFalse();
+  }
+
+  @Test
   void publishesAFieldOutsideOfTheSubsetAsText() {
     assertThat(spec.actions().getLast().schema().at("/properties/timeout/type").asText())
         .isEqualTo("string");
@@ -164,7 +172,7 @@ class EngineSpecsTest {
 
   record Grant(String database, @FormField(choices = {"READ", "WRITE"}) List<String> privileges) {}
 
-  record Options(@Pattern(regexp = "true|false") String locked) {}
+  record Options(@Pattern(regexp = "true|false") String locked, String roles) {}
 
   record Fields(
       @Pattern(regexp = "(?s).{1,8}", message = "up to 8 characters") String name,
@@ -212,6 +220,11 @@ class EngineSpecsTest {
   }
 
   private static final class Described implements EnginePlugin {
+    @Override
+    public Set<String> userOptionsWithAccounts() {
+      return Set.of("roles");
+    }
+
     private final ToyPlugin toy = new ToyPlugin();
 
     @Override

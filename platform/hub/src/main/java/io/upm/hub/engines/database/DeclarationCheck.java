@@ -3,12 +3,17 @@ package io.upm.hub.engines.database;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
+import io.upm.api.EngineSpec;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.operations.identity.OwnerCandidates;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks the names in a new declaration against the set's other ones. The webhook can't, because
@@ -17,6 +22,9 @@ import java.util.stream.Collectors;
 record DeclarationCheck(RequestedSet set) {
   /** Anything else is a pattern, or names something other than a database. */
   private static final String PLAIN_NAME = "[\\p{L}\\p{N}_$.-]+";
+
+  /** An account or role that an option of a user names. */
+  private record Reference(String option, String account) {}
 
   /**
    * Returns what the review of a new Database must say about its owner.
@@ -56,23 +64,54 @@ record DeclarationCheck(RequestedSet set) {
   }
 
   /** The hub can't list the engine's accounts. */
-  private String describeAdoption(String user) {
+  private static String describeAdoption(String user) {
     return "If the engine already has an account %s, UPM takes it over. It gets the declared password and grants, and may keep other privileges."
-            .formatted(user)
-        + describeReferences(user);
+        .formatted(user);
   }
 
-  /** An option that named a missing role, perhaps by mistake, applies to the new user. */
-  private String describeReferences(String name) {
-    return ProvisionRoutes.declared(set, DatabaseUser.class)
-        .flatMap(user ->
-            user.getSpec().options().entrySet().stream()
-                .filter(option ->
-                    List.of(option.getValue().strip().split("\\s*,\\s*", -1)).contains(name))
-                .map(option ->
-                    " The option %s of the user %s names %s, so that user may get its privileges."
-                        .formatted(option.getKey(), ProvisionRoutes.inEngine(user), name)))
-        .collect(Collectors.joining());
+  /** Returns a warning for each user whose options name a new user, perhaps by mistake. */
+  List<String> referenceWarnings(String newUser) {
+    return !usersNamed(newUser).isEmpty()
+        ? List.of()
+        : ProvisionRoutes.declared(set, DatabaseUser.class)
+            .flatMap(user ->
+                referencesIn(user.getSpec().options())
+                    .filter(reference -> reference.account().equals(newUser))
+                    .map(reference ->
+                        "The option %s of the user %s names %s, so that user may get its privileges."
+                            .formatted(
+                                reference.option(), ProvisionRoutes.inEngine(user), newUser)))
+            .toList();
+  }
+
+  /**
+   * Returns a warning for each account or role that a user's options add, unless it is declared.
+   */
+  List<String> optionWarnings(String user, Map<String, String> before, Map<String, String> after) {
+    Set<String> known =
+        Stream.concat(
+                ProvisionRoutes.declared(set, DatabaseUser.class).map(ProvisionRoutes::inEngine),
+                referencesIn(before).map(Reference::account))
+            .collect(Collectors.toSet());
+    return referencesIn(after)
+        .filter(reference -> !known.contains(reference.account()))
+        .map(reference ->
+            "The option %1$s names %2$s, which is not declared in %3$s. If it doesn't exist in the engine, it will be created, so check its spelling. A later user with the name %2$s gives its privileges to %4$s."
+                .formatted(reference.option(), reference.account(), set.name(), user))
+        .toList();
+  }
+
+  private Stream<Reference> referencesIn(Map<String, String> options) {
+    Optional<EngineSpec.Provisioning> users = set.engine().map(EngineSpec::users);
+    return new TreeSet<>(options.keySet())
+        .stream()
+            .filter(option -> users.filter(fields -> fields.namesAccounts(option)).isPresent())
+            .flatMap(option ->
+                Stream.of(options.getOrDefault(option, "").split(",", -1))
+                    .map(String::strip)
+                    .filter(account -> !account.isEmpty())
+                    .map(account -> new Reference(option, account)))
+            .distinct();
   }
 
   /** Refuses to delete a user that its Database would create again, with all privileges. */

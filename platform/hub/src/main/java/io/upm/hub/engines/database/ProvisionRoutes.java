@@ -228,8 +228,13 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
         set.change(noun.equals("user") ? "database-user.create" : "database.create");
     if (type == DatabaseUser.class) {
       change.explain(List.of(check.reviewUser(name)));
+      check.referenceWarnings(name).forEach(change::warn);
+      check
+          .optionWarnings(name, /* before= */ Map.of(), fields.textMap("options"))
+          .forEach(change::warn);
     } else if (spec.has("owner")) {
       change.explain(List.of(check.reviewOwner(name, spec.path("owner").asText())));
+      check.referenceWarnings(spec.path("owner").asText()).forEach(change::warn);
     }
     check.grantWarnings(spec.path("grants")).forEach(change::warn);
     return change
@@ -301,7 +306,11 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       fields.textMap("options").forEach(options::put);
     }
     PlannedChange change = set.change("database-user.change");
-    new DeclarationCheck(set).grantWarnings(spec.path("grants")).forEach(change::warn);
+    var check = new DeclarationCheck(set);
+    check.grantWarnings(spec.path("grants")).forEach(change::warn);
+    check
+        .optionWarnings(inEngine(user), user.getSpec().options(), fields.textMap("options"))
+        .forEach(change::warn);
     return change
         .editing(edited(user))
         .write(ClusterWrite.merge(DatabaseUser.class, set.project(), call.path("id"), patch))
