@@ -1,5 +1,6 @@
+import type { Request } from 'playwright-core';
 import { expect, test } from 'vitest';
-import type { BackupList, UnitSetList } from '../src/api';
+import type { BackupList, NewTicket, UnitSetList } from '../src/api';
 import { api, button, checkPage, field, openAs, reviewAndApply, row, see, uniqueName } from './browser';
 
 test('a project is deleted, and a backup store is created once although an answer is lost', async () => {
@@ -103,4 +104,25 @@ test('the latest state of a recreated database is its own', async () => {
 
   expect((await preview).request().postDataJSON()).toMatchObject({ backup: newest.name, until: 'latest' });
   expect((await preview).ok()).toBe(true);
+});
+
+test('the ticket for a restore offers each database that has had the name', async () => {
+  const list = await api<BackupList>('olivia', 'GET', '/clusters/local/projects/shop/unitsets/orders/backups');
+  const mark = { earlierDatabase: true, databaseSince: '2026-12-01T00:00:00Z' };
+  const json = { ...list, items: list.items.map((item) => ({ ...item, ...mark })) };
+  const values = 'set.cluster=local&set.project=shop&set.name=orders&set.newName=copy';
+  const page = await openAs('olivia', `/tickets/new?workflow=restore-database&${values}`, {
+    before: (page) => page.route(/\/api\/v1\/.*\/backups(\?|$)/, (route) => route.fulfill({ json })),
+  });
+  const previewWith = (text: string) => page.waitForRequest((sent) => sent.postData()?.includes(text) ?? false);
+  const parametersOf = (sent: Request) => (sent.postDataJSON() as NewTicket).parameters;
+
+  const chosen = previewWith('"until":"latest"');
+  await field(page, 'Database with this name').selectOption({ index: 1 });
+  expect(parametersOf(await chosen)).toMatchObject({ backup: list.items.find((one) => one.restorable)?.name });
+  await checkPage(page, 'ticket-namesakes');
+
+  const atTime = previewWith('2027-01-01');
+  await field(page, 'Point in time').fill('2027-01-01T00:00:00Z');
+  expect(parametersOf(await atTime)).not.toHaveProperty('backup');
 });

@@ -18,6 +18,7 @@ import { Section } from '../shared/Section';
 import { Time } from '../shared/Time';
 import type { ProjectSectionProps } from './BackupStores';
 import { findDeletedDatabases, keyOf, readAllPages, type DeletedDatabase } from './orphans';
+import { lastRestorable, latestStateAfter } from '../shared/namesakes';
 
 // Neither can be the name of a Backup.
 const LATEST = '';
@@ -44,13 +45,12 @@ function RestoreDialog({
   });
   const toTime = values.backup === POINT_IN_TIME;
   // The name alone could mean another database.
-  const last = database.since ? database.backups.find(({ restorable }) => restorable)?.name : undefined;
-  const toLatestOfNamesake = values.backup === LATEST && last !== undefined;
+  const last = database.since ? lastRestorable(database.backups)?.name : undefined;
+  const chosen = values.backup === LATEST ? latestStateAfter(last) : { backup: values.backup };
   const body = {
     name: values.name.trim(),
     from: database.name,
-    backup: toTime ? undefined : (optional(values.backup) ?? last),
-    until: toTime ? values.until.trim() : toLatestOfNamesake ? 'latest' : undefined,
+    ...(toTime ? { until: values.until.trim() } : chosen),
     storageSize: optional(values.storageSize),
     continueBackups: values.continueBackups,
   };
@@ -65,7 +65,7 @@ function RestoreDialog({
     <ChangeDialog
       title={t('deleted.restoreNamed', { name: database.name })}
       submitLabel={t('deleted.restore')}
-      incomplete={toTime && !body.until && t('deleted.untilMissing')}
+      incomplete={toTime && !values.until.trim() && t('deleted.untilMissing')}
       request={(options) => restore({ path, body, ...options })}
       onDone={({ created }) =>
         void navigate(databasePath({ ...path, name: created?.kind === 'UnitSet' ? created.name : body.name }))

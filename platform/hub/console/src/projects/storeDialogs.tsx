@@ -11,6 +11,8 @@ import { useApi } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
 import { StoreFields } from '../shared/BackupStoreDialog';
 import { useEditForm } from '../shared/edit';
+import { NamesakeField } from '../shared/NamesakeField';
+import { latestStateAfter } from '../shared/namesakes';
 
 interface Props {
   path: { cluster: string; project: string };
@@ -55,7 +57,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     (signal) => listStoredSets({ path: { ...path, id: store }, signal }),
     { staleTime: Infinity, gcTime: 0 },
   );
-  const { values, bind } = useForm({ from: '', database: '', name: '', until: '', continueBackups: true });
+  const { values, bind, update } = useForm({ from: '', database: '', name: '', until: '', continueBackups: true });
   const sets = content.data?.items ?? [];
   const source =
     sets.find((set) => set.path === values.from) ??
@@ -71,8 +73,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     from: source?.path ?? '',
     name: optional(values.name) ?? originalName,
     // A time selects the database that had the name then.
-    backup: until ? undefined : backup,
-    until: until ?? (backup && 'latest'),
+    ...(until ? { until } : latestStateAfter(backup)),
     continueBackups: values.continueBackups,
   };
   return (
@@ -100,21 +101,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
               }))}
             />
             {namesakes.length > 0 && !until && (
-              <SelectField
-                {...bind('database')}
-                value={backup ?? ''}
-                label={t('deleted.namesake')}
-                options={[
-                  { value: '', label: t('deleted.chooseNamesake') },
-                  ...namesakes.map((one) => ({
-                    value: one.backup,
-                    label: t('deleted.namesakeOption', {
-                      time: format.time(one.newest),
-                      size: format.bytes(one.bytes),
-                    }),
-                  })),
-                ]}
-              />
+              <NamesakeField databases={namesakes} value={backup} onChange={(database = '') => update({ database })} />
             )}
             <TextField {...bind('name')} label={t('deleted.newName')} placeholder={originalName} />
             {source?.pointInTime && (

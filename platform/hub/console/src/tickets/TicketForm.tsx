@@ -26,7 +26,7 @@ import { option, upmCommand } from '../shared/shellWords';
 import { notify } from '../shared/Toasts';
 import { useSettled } from '../shared/useSettled';
 import { clearStalePicks, fromUrlParameters, publicEntries, toUrlParameters } from './parameters';
-import { PickerField, TimeField } from './pickers';
+import { NamesakePicker, PickerField, TimeField } from './pickers';
 import { PlanView } from './PlanView';
 import { useWorkflowText } from './workflowText';
 import { useIsMounted, useWrite } from '../shared/write';
@@ -151,6 +151,10 @@ export function TicketForm({ workflow }: { workflow: Workflow }) {
   const label =
     requestLabel(needs, justification.values) ??
     (body.notBefore ? 'approval.schedule' : shown ? 'new.runNow' : 'new.submit');
+  const changeParameters = (next: typeof parameters) => {
+    if (create.isError) create.reset();
+    setParameters(next);
+  };
   const renderField = (field: ValueProps) => {
     if (field.schema['x-picker']) return <PickerField {...field} values={parameters} />;
     // A time is typed as text, because a point-in-time restore needs fractions of a second.
@@ -167,15 +171,9 @@ export function TicketForm({ workflow }: { workflow: Workflow }) {
         }}
       >
         {!isEmpty(schema.properties) && (
-          <SchemaForm
-            {...{ schema, errors, renderField }}
-            value={parameters}
-            onChange={(next) => {
-              if (create.isError) create.reset();
-              setParameters(next);
-            }}
-          />
+          <SchemaForm {...{ schema, errors, renderField }} value={parameters} onChange={changeParameters} />
         )}
+        <NamesakePicker schema={schema} values={parameters} onChange={changeParameters} />
         <FieldErrors value={errors}>
           <TextField {...bind('title')} label={t('new.ticketTitle')} placeholder={shown?.plan.summary} />
           <TimeField {...bind('notBefore')} label={t('request.notBefore')} help={t('new.notBeforeHelp')} />

@@ -1,4 +1,5 @@
 import { asText, initialValues, kindOf, propertiesOf, withProperty, type Schema, type Values } from '../forms/schema';
+import { LATEST_STATE } from '../shared/namesakes';
 
 const URL_PREFIX = 'set.';
 const SECRET_NAME = /password|passphrase|secret|token|(access|encryption|private)key/i;
@@ -44,19 +45,29 @@ export const fromUrlParameters = (schema: Schema, params: URLSearchParams): Valu
   }, initialValues(schema));
 
 /** Returns the parameters that say where a picker looks. */
-export function scopeOf(field: Schema): { cluster?: string; project?: string } {
+export function scopeOf(field: Schema): { cluster?: string; project?: string; database?: string } {
   const picker = field['x-picker'] ?? '';
   return {
     cluster: picker && picker !== 'cluster' ? (field['x-cluster'] ?? 'cluster') : undefined,
-    project: ['database', 'backupStore'].includes(picker) ? (field['x-project'] ?? 'project') : undefined,
+    project: ['database', 'backupStore', 'backup'].includes(picker) ? (field['x-project'] ?? 'project') : undefined,
+    database: picker === 'backup' ? 'name' : undefined,
   };
 }
 
-/** Clears what was picked in a cluster or project that the user has just replaced with another one. */
+/** Returns the parameter that picks a backup, if there is one. */
+export const backupPickerOf = (schema: Schema) =>
+  propertiesOf(schema).find((property) => property.schema['x-picker'] === 'backup');
+
+/** Clears what was picked in a cluster, project or database that the user has just replaced with another one. */
 export function clearStalePicks(schema: Schema, before: Values, after: Values): Values {
   const wasReplaced = (name?: string) =>
     name !== undefined && before[name] !== undefined && before[name] !== after[name];
-  return propertiesOf(schema)
+  const stale = propertiesOf(schema)
     .filter((property) => Object.values(scopeOf(property.schema)).some(wasReplaced))
-    .reduce((values, { name }) => withProperty(values, name, undefined), after);
+    .map(({ name }) => name);
+  // With the latest state, the backup only says which database is meant, and the two are cleared together.
+  const backup = before.until === LATEST_STATE ? backupPickerOf(schema)?.name : undefined;
+  if (backup && wasReplaced('until')) stale.push(backup);
+  else if (backup && stale.includes(backup)) stale.push('until');
+  return stale.reduce((values, name) => withProperty(values, name, undefined), after);
 }

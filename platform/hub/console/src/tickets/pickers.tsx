@@ -2,14 +2,18 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ValueProps } from '../forms/fieldState';
 import { ChoiceField, ScalarField } from '../forms/ScalarFields';
-import { asText, type Values } from '../forms/schema';
+import { asText, withProperty, type Schema, type Values } from '../forms/schema';
 import { useClusterOptions } from '../shared/clusters';
 import { TextField } from '../shared/Field';
 import { toInstant, toLocalInput } from '../shared/localTime';
 import { useBackupStores, usePlugins, useProjects } from '../shared/queries';
-import { scopeOf } from './parameters';
-import { useProjectDatabases } from './queries';
+import { backupPickerOf, scopeOf } from './parameters';
+import { useBackupsOfName, useProjectDatabases } from './queries';
 import { localZone } from '../shared/format';
+import { findDeletedDatabases } from '../projects/orphans';
+import { NamesakeField } from '../shared/NamesakeField';
+import { lastRestorable, LATEST_STATE, latestStateAfter } from '../shared/namesakes';
+import { useSettled } from '../shared/useSettled';
 
 /** Returns what a picker offers, or undefined if that can't be listed. */
 function useChoices(picker: string | undefined, cluster: string, project: string): string[] | undefined {
@@ -51,6 +55,35 @@ export function PickerField({ values, ...field }: ValueProps & { values: Values 
   const schema = scope.cluster ? field.schema : { ...field.schema, 'x-labels': clusterLabels };
   const current = field.value === undefined ? [] : [field.value];
   return <ChoiceField {...field} schema={schema} choices={[...new Set([...choices, ...current])]} />;
+}
+
+interface NamesakeProps {
+  schema: Schema;
+  values: Values;
+  onChange: (values: Values) => void;
+}
+
+/** Asks which database is meant, if several have had the name whose backup a workflow takes. A time says so itself. */
+export function NamesakePicker({ schema, values, onChange }: NamesakeProps) {
+  const picker = schema.properties?.until && backupPickerOf(schema);
+  const scope = scopeOf(picker?.schema ?? {});
+  const valueOf = (name?: string) => (name ? asText(values[name]).trim().toLowerCase() : '');
+  const path = { cluster: valueOf(scope.cluster), project: valueOf(scope.project), name: valueOf(scope.database) };
+  const backups = useBackupsOfName(useSettled(path).settled).data ?? [];
+  const databases = findDeletedDatabases(backups, []).flatMap(({ since, isEarlier, backups: own }) => {
+    const last = lastRestorable(own);
+    if (!since || !last) return [];
+    const earlierSince = isEarlier ? since : undefined;
+    return [{ backup: last.name, newest: last.ended ?? last.created, bytes: last.storedBytes ?? 0, earlierSince }];
+  });
+  if (!picker || databases.length === 0 || (values.until ?? LATEST_STATE) !== LATEST_STATE) return null;
+  const choose = (chosen?: string) => {
+    const { backup, until } = latestStateAfter(chosen);
+    onChange(withProperty(withProperty(values, picker.name, backup), 'until', until));
+  };
+  return (
+    <NamesakeField databases={databases} value={values.until ? asText(values[picker.name]) : ''} onChange={choose} />
+  );
 }
 
 interface TimeProps {

@@ -12,6 +12,7 @@ import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { useAccidentChoice } from './useAccidentChoice';
 import { usePointInTime } from './usePointInTime';
+import { lastRestorable, latestStateAfter } from '../../shared/namesakes';
 
 type Target = 'latest' | 'backup' | 'time' | 'accident';
 
@@ -52,13 +53,15 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   // The name alone could also mean an earlier database, so this one is named by its newest backup.
   const ownNewest =
     target === 'latest' && list.items.some((one) => one.earlierDatabase)
-      ? restorable.find((one) => !one.earlierDatabase)?.name
+      ? lastRestorable(list.items.filter((one) => !one.earlierDatabase))?.name
       : undefined;
+  const continued = isEarlier && values.laterLogs ? values.backup : ownNewest;
   const body: Restore = {
     name: values.name.trim(),
     from: path.name,
-    backup: target === 'backup' ? values.backup : ownNewest,
-    until: target === 'time' ? time.until : ownNewest || (isEarlier && values.laterLogs) ? 'latest' : undefined,
+    backup: target === 'backup' ? values.backup : undefined,
+    until: target === 'time' ? time.until : undefined,
+    ...(continued && latestStateAfter(continued)),
     before: target === 'accident' ? before.accident : undefined,
     units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),

@@ -14,7 +14,7 @@ parameters:
       type: string
       title: Point in time
       description: A time with its zone, such as 2027-03-01T22:00:00Z. Without it and without a backup, the latest state is restored.
-    backup: {type: string, title: Backup, description: Restores this backup. Later changes are restored only with a point in time., x-advanced: true}
+    backup: {type: string, title: Backup, description: Restores this backup. Later changes are restored only with a point in time., x-picker: backup, x-advanced: true}
     units: {type: integer, title: Units, description: Defaults to 1., minimum: 1, x-advanced: true}
     storageSize: {type: string, title: Storage size, description: Defaults to that of the original., x-advanced: true}
     continueBackups: {type: boolean, title: Schedule backups of the new database, x-advanced: true}

@@ -32,11 +32,22 @@ public final class ViewException extends RuntimeException {
   public record Remedy(String cause, String operation, Map<String, String> parameters) {}
 
   private final Kind kind;
+  private final String apiMessage;
   private final transient @Nullable Remedy remedy;
 
   public ViewException(Kind kind, String message) {
+    this(kind, message, message);
+  }
+
+  /**
+   * Creates a refusal whose message has options or commands of the tool.
+   *
+   * @param apiMessage the same without them
+   */
+  public ViewException(Kind kind, String message, String apiMessage) {
     super(message);
     this.kind = kind;
+    this.apiMessage = apiMessage;
     this.remedy = null;
   }
 
@@ -48,11 +59,17 @@ public final class ViewException extends RuntimeException {
   public ViewException(Remedy remedy, String command) {
     super(remedy.cause() + " " + command);
     this.kind = Kind.REFUSED;
+    this.apiMessage = remedy.cause() + " " + command;
     this.remedy = remedy;
   }
 
   public static ViewException remediedBy(String operation, String cause, String command) {
     return new ViewException(new Remedy(cause, operation, Map.of()), command);
+  }
+
+  /** Returns the message for users of the REST API and the console. */
+  public String apiMessage() {
+    return apiMessage;
   }
 
   public Optional<Remedy> remedy() {

@@ -311,7 +311,8 @@ abstract class DataApiCases extends OnRecordedHub {
 
       String restores = SHOP + "/restores?dryRun=true";
       assertThat(owner.post(restores, Map.of("name", "copy", "from", "orders")).toString())
-          .contains("2 databases have had the name shop/orders", "has no backup yet");
+          .contains("2 databases have had the name shop/orders", "has no backup yet")
+          .doesNotContain("--backup", "--until");
       assertThat(
               owner
                   .post(

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,20 +46,29 @@ public record Namesakes(StoredSet set, List<Namesake> databases) {
       return created.orElseGet(() -> bases.getFirst().time());
     }
 
-    private String describe() {
+    /** Returns how a message names its last backup to users of the tool. */
+    private String asOptions() {
+      return "--backup %s --until latest".formatted(bases.getLast().id());
+    }
+
+    private String asBackup() {
+      return bases.getLast().id();
+    }
+
+    private String describe(Function<Namesake, String> naming) {
       String origin = start.words + created.map(" at %s"::formatted).orElse("");
       if (bases.isEmpty()) {
         return "The running one, %s, has no backup yet.".formatted(origin);
       }
       StoredBackup last = bases.getLast();
-      return "%s%s, last backup at %s (%s, %s): --backup %s --until latest"
+      return "%s%s, last backup at %s (%s, %s): %s"
           .formatted(
               origin.substring(0, 1).toUpperCase(Locale.ROOT),
               origin.substring(1),
               last.time().truncatedTo(ChronoUnit.SECONDS),
               last.action(),
               SizeText.format(last.bytes()),
-              last.id());
+              naming.apply(this));
     }
   }
 
@@ -256,11 +264,21 @@ public record Namesakes(StoredSet set, List<Namesake> databases) {
   public void requireOwn(StoredBackup chosen, Instant target) {
     requireUnambiguous(chosen, Optional.of(target));
     if (at(chosen.time()).filter(owner -> !descendsFrom(databases.size() - 1, owner)).isPresent()) {
+      String cause =
+          "At %s the name belonged to an earlier database, whose data are not recovered into this one. "
+              .formatted(target);
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "At %s the name belonged to an earlier database, whose data are not recovered into this one. %s\nTo restore it into a new set, run: upm restore %s-then --from %s --until %1$s -n %s"
+          "%s%s\nTo restore it into a new set, run: upm restore %s-then --from %s --until %s -n %s"
               .formatted(
-                  target, String.join("\n", describe()), set.name(), set.path(), set.namespace()));
+                  cause,
+                  String.join("\n", describe()),
+                  set.name(),
+                  set.path(),
+                  target,
+                  set.namespace()),
+          "%s%s\nRestore it into a new database instead."
+              .formatted(cause, describeWithoutOptions()));
     }
   }
 
@@ -296,33 +314,38 @@ public record Namesakes(StoredSet set, List<Namesake> databases) {
   public void requireUnambiguous(StoredBackup chosen, Optional<Instant> target) {
     boolean hadEnded = target.filter(time -> hadEnded(chosen, time)).isPresent();
     if (hadEnded || (target.isEmpty() && isAmbiguous())) {
+      String cause =
+          hadEnded
+              ? "Backup %s is not of the database that had the name at %s. "
+                  .formatted(chosen.id(), target.orElseThrow())
+              : "";
+      String advice = "\nChoose one of them by its backup, or by a time at which it existed.";
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          describe().stream()
-              .collect(
-                  Collectors.joining(
-                      "\n",
-                      hadEnded
-                          ? "Backup %s is not of the database that had the name at %s. "
-                              .formatted(chosen.id(), target.orElseThrow())
-                          : "",
-                      "\nChoose one of them by its backup, or by a time at which it existed.")));
+          cause + String.join("\n", describe()) + advice,
+          cause + describeWithoutOptions() + advice);
     }
+  }
+
+  /** Returns the lines of {@link #describe()} for a reader who may not be using the tool. */
+  public String describeWithoutOptions() {
+    return String.join("\n", describe(Namesake::asBackup, _ -> Optional.empty()));
   }
 
   /** Returns a heading and a line for each database; empty if there is only one. */
   public List<String> describe() {
-    return describe(_ -> Optional.empty());
+    return describe(Namesake::asOptions, _ -> Optional.empty());
   }
 
-  private List<String> describe(Function<Namesake, Optional<String>> detail) {
+  private List<String> describe(
+      Function<Namesake, String> naming, Function<Namesake, Optional<String>> detail) {
     if (databases.size() < 2) {
       return List.of();
     }
     var lines = new ArrayList<String>();
     lines.add("%d databases have had the name %s:".formatted(databases.size(), set.path()));
     for (Namesake database : databases) {
-      lines.add("  " + database.describe());
+      lines.add("  " + database.describe(naming));
       detail.apply(database).ifPresent(text -> lines.add("    " + text));
     }
     return lines;
@@ -330,7 +353,7 @@ public record Namesakes(StoredSet set, List<Namesake> databases) {
 
   /** Adds each database's recovery window to {@link #describe()}. */
   public List<String> describeWithWindows() {
-    return describe(one -> windowOf(one).map(RecoveryWindow::describe));
+    return describe(Namesake::asOptions, one -> windowOf(one).map(RecoveryWindow::describe));
   }
 
   /** Returns the databases that have backups; empty if there is only one. */

@@ -165,10 +165,11 @@ public final class RestorePlanner {
     if (!spec.has("backup") && failed.map(set -> set.getSpec().backup()).isEmpty()) {
       plan.warn("The new database has no scheduled backups.", backupAdvice());
     }
-    plan.warnIf(
-        request.continueBackups().isEmpty() && continuesBackups(),
-        "It continues the backups of %s. For a rehearsal while that still runs, add --continue-backups=false."
-            .formatted(source.set().path()));
+    if (request.continueBackups().isEmpty() && continuesBackups()) {
+      plan.warn(
+          "It continues the backups of %s.".formatted(source.set().path()),
+          " For a rehearsal while that still runs, add --continue-backups=false.");
+    }
     return plan;
   }
 
@@ -438,7 +439,7 @@ public final class RestorePlanner {
     source.choice().warnings(set).forEach(plan::warn);
     plan.warnIf(
         request.target() == Target.LATEST && !namesakes.describe().isEmpty(),
-        "It restores the last of these. " + String.join("\n", namesakes.describe()));
+        "It restores the last of these. " + namesakes.describeWithoutOptions());
     plan.warnIf(
         namesakes.isOfEarlierDatabase(base),
         "Backup %s belongs to an earlier database with the name %s, not to the one that had it last."

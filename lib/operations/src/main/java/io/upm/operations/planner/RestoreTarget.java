@@ -37,7 +37,8 @@ public record RestoreTarget(NamespaceReader cluster, String name) {
     throw new ViewException(
         ViewException.Kind.REFUSED,
         "%s another name: upm restore %s-restored --from %s -n %s"
-            .formatted(obstacle, name, from, cluster.namespace()));
+            .formatted(obstacle, name, from, cluster.namespace()),
+        obstacle + " another name.");
   }
 
   private boolean hasFailed(UnitSet set) {

@@ -43,8 +43,7 @@ public final class KubernetesErrors {
             case REFUSED -> ApiProblem.Reason.CONFLICT;
             case INVALID -> ApiProblem.Reason.INVALID;
           };
-      throw new ApiProblem(reason, String.valueOf(e.getMessage()))
-          .with("remedy", e.remedy().orElse(null));
+      throw new ApiProblem(reason, e.apiMessage()).with("remedy", e.remedy().orElse(null));
     } catch (KubernetesClientException e) {
       for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
         if (cause instanceof ApiProblem problem) {
@@ -68,7 +67,7 @@ public final class KubernetesErrors {
     } catch (ViewException e) {
       throw ApiProblem.invalid(
               field,
-              String.valueOf(e.getMessage())
+              e.apiMessage()
                   .replaceFirst("^--[a-z-]+: ", "")
                   .replaceAll("--(until|backup)\\b", "the field $1"))
           .with("remedy", e.remedy().orElse(null));

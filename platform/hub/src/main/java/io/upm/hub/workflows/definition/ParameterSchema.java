@@ -28,7 +28,7 @@ public record ParameterSchema(ObjectNode json) {
   private static final List<String> TYPES =
       List.of("string", "integer", "number", "boolean", "array", "object");
   private static final List<String> PICKERS =
-      List.of("cluster", "project", "database", "plugin", "backupStore");
+      List.of("cluster", "project", "database", "plugin", "backupStore", "backup");
   private static final List<String> COUNTS =
       List.of("minLength", "maxLength", "minItems", "maxItems");
   private static final String[] KEYWORDS =
