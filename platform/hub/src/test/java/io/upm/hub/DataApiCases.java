@@ -290,6 +290,32 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aRestoreToATakenNameAdvisesNoCommand() {
+    assertThat(owner.post(SHOP + "/restores", Map.of("name", "sessions", "from", "orders")).text())
+        .contains("another name")
+        .doesNotContain("upm restore");
+  }
+
+  @Test
+  void omitsTheEndedActionsOfADeletedNamesake() {
+    String status = "shop/units/orders-0/status";
+    JsonNode claims = stored("shop/units/orders-0").at("/status/persistentVolumeClaim");
+    String volume =
+        "{'status':{'persistentVolumeClaim':[{'name':'orders-0-data','creationTime':'%s-01-01T00:00:00Z'}]}}";
+    try {
+      patch(status, volume.formatted(2020));
+      assertThat(viewer.get(ORDERS + "/operations").ok().findValuesAsText("phase"))
+          .contains("Failed", "Running");
+
+      patch(status, volume.formatted(2099));
+      assertThat(viewer.get(ORDERS + "/operations").ok().findValuesAsText("phase"))
+          .containsOnly("Running");
+    } finally {
+      patch(status, "{'status':{'persistentVolumeClaim':%s}}".formatted(claims));
+    }
+  }
+
+  @Test
   void keepsTheBackupsOfADeletedNamesakeApart() {
     String status = "shop/units/orders-0/status";
     JsonNode claims = stored("shop/units/orders-0").at("/status/persistentVolumeClaim");

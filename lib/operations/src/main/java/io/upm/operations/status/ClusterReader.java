@@ -13,6 +13,7 @@ import io.upm.api.BackupStore;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -20,8 +21,10 @@ import io.upm.operations.Fields;
 import io.upm.operations.InstalledKinds;
 import io.upm.operations.RelatedObjects;
 import io.upm.operations.Snapshot;
+import io.upm.operations.catalog.DataOrigin;
 import io.upm.operations.identity.Namesakes;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +126,7 @@ public final class ClusterReader {
         listBackups(installed, namespace, schedules.getOrDefault(false, List.of())).stream()
             .filter(backup -> targetsSet(backup.getSpec(), name, units))
             .toList();
+    Optional<Instant> since = set.flatMap(one -> DataOrigin.of(one, units).since());
     return new RelatedObjects(
         set.map(one -> Namesakes.of(one, units, backups).withoutEarlier(backups)).orElse(backups),
         schedules.getOrDefault(true, List.of()),
@@ -135,8 +139,21 @@ public final class ClusterReader {
         listIfInstalled(installed, GrpcCall.class, namespace).stream()
             .filter(call -> !call.getMetadata().getLabels().containsKey(Names.LABEL_CHECK_OF))
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
+            .filter(call -> since.filter(time -> endedBefore(call, time)).isEmpty())
             .toList(),
         storesOf(namespace, schedules.getOrDefault(true, List.of())));
+  }
+
+  /**
+   * A call names its unit, and outlives it. One that has not ended runs on the unit that has the
+   * name now.
+   */
+  private static boolean endedBefore(GrpcCall call, Instant time) {
+    return Optional.ofNullable(call.getStatus())
+        .map(GrpcCallStatus::completionTime)
+        .map(Instant::parse)
+        .filter(time::isAfter)
+        .isPresent();
   }
 
   /** A role that was written for 0.3.0 may not allow reading stores. */
