@@ -24,4 +24,4 @@ steps:
     when: [{value: "${steps.change.takesTime}", equals: true}]
     effectOf: change
     timeout: 12h
-    remains: The change to ${steps.change.object} was made, and is not undone. Check its status and events to see how far the operator has got.
+    remains: The change to ${steps.change.object} was accepted, and this run doesn't undo it. It may have taken effect fully, partly or not at all, so check its status and events.

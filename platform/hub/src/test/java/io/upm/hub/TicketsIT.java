@@ -345,6 +345,7 @@ class TicketsIT extends WithTickets {
         "{'status':{'phase':'Failed','message':'card-4711'}}");
 
     awaitState(number, "failed");
+    assertThat(ticket(number).at("/run/remains/0").asText()).doesNotContain("was made");
     for (String path : List.of("/tickets", "/tickets/" + number, "/runs/" + number)) {
       assertThat(developer.get(path).text()).contains("card-4711");
       assertThat(viewer.get(path).text()).contains("<redacted>").doesNotContain("card-4711");
