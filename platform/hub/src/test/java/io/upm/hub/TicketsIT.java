@@ -134,11 +134,29 @@ class TicketsIT extends WithTickets {
 
     assertThat(admin.delete("/users/mallory").status()).isEqualTo(204);
     HubTestClient recreated = addUser("mallory", "owner", "dba");
-    assertProblem(decide(recreated, number, "approve"), Reason.FORBIDDEN, "You have requested");
+    assertProblem(decide(recreated, number, "approve"), Reason.FORBIDDEN, "An earlier account");
     assertThat(recreated.get("/tickets?view=mine").items()).isEmpty();
-    decide(dave, number, "approve").ok();
-    awaitState(number, "failed");
+    assertProblem(decide(dave, number, "approve"), Reason.CONFLICT, "disabled or deleted");
+    assertThat(ticket(number).path("message").asText()).contains("mallory", "disabled or deleted");
     assertThat(units()).isEqualTo(3);
+  }
+
+  @Test
+  void aTicketCountsItsApprovalsAsTheyAreNow() {
+    HubTestClient gone = addUser("gone", "viewer", "dba");
+    saveRule("two", "{'approvals':2,'group':'dba','actions':['unitset.*']}");
+    long number = ticketOf(scale(owner, ""));
+    decide(gone, number, "approve").ok();
+    eventually(
+        () -> assertThat(ticket(number).path("message").asText()).contains("needs 1 approval"));
+
+    assertThat(admin.delete("/users/gone").status()).isEqualTo(204);
+
+    for (String path : List.of("/tickets?view=open", "/tickets/" + number, "/runs/" + number)) {
+      assertThat(admin.get(path).text())
+          .contains("needs 2 approvals")
+          .doesNotContain("needs 1 approval");
+    }
   }
 
   @Test
@@ -362,6 +380,10 @@ class TicketsIT extends WithTickets {
         () -> assertThat(server.get(pathOf("shop/backupstores/unused")).status()).isEqualTo(404));
     decide(admin, number, "approve").ok();
     awaitState(number, "failed");
+    assertHas(
+        one(admin.get("/audit?limit=5").ok().path("items"), "action", "ticket.run"),
+        "{'object':'ticket-%1$d','user':'olivia','via':'ticket:%1$d','outcome':'failed'}"
+            .formatted(number));
 
     addUnusedStore(server);
     saveRule("one", "{'approvals':2}");

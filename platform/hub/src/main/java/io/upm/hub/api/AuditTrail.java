@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Records changes before they are made. */
@@ -112,6 +113,9 @@ public interface AuditTrail {
    * @throws ApiProblem if the store is down
    */
   void complete(long entry, @Nullable ApiProblem failure);
+
+  /** Writes an entry that has failed, in the transaction that stores the failure. */
+  void recordFailure(Handle transaction, Caller caller, Intent intent, String message);
 
   /**
    * Returns the latest changes that were made to an object, newest first; none if the store is

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Writes an intent before each change, and its outcome afterwards. */
@@ -90,6 +91,14 @@ public final class AuditLog implements AuditTrail {
   public void complete(long entry, @Nullable ApiProblem failure) {
     database.change(handle -> AuditChain.appendOutcome(handle, outcomeOf(entry, failure)));
     announce();
+  }
+
+  @Override
+  public void recordFailure(Handle transaction, Caller caller, Intent intent, String message) {
+    long entry =
+        AuditChain.appendIntent(transaction, AuditRow.intent(clock.instant(), caller, intent));
+    AuditChain.appendOutcome(transaction, rowOf(entry, new Outcome(Outcome.State.FAILED, message)));
+    transaction.afterCommit(this::announce);
   }
 
   /** The change has been made, so its caller gets the result even while the store is down. */

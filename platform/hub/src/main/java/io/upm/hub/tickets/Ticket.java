@@ -1,6 +1,7 @@
 package io.upm.hub.tickets;
 
 import io.upm.hub.api.AccountDirectory.Account;
+import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.workflows.run.RunState;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,6 +92,23 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
 
   List<TicketTarget> targets() {
     return scope.changes().stream().map(ChangeFacts::target).distinct().toList();
+  }
+
+  /**
+   * Returns the audit log's description of something that is done to this ticket.
+   *
+   * @param verb the end of the action, such as {@code comment}
+   * @param phrase the start of the summary, such as {@code Comment on}
+   */
+  Intent intent(String verb, String phrase, String diff) {
+    TicketTarget target = targets().getFirst();
+    return new Intent(
+        "ticket." + verb,
+        target.cluster(),
+        target.project(),
+        "ticket-" + number,
+        "%s ticket %d: %s".formatted(phrase, number, request.title()),
+        diff);
   }
 
   /** Whether its run has neither ended nor is making changes. */

@@ -94,6 +94,7 @@ final class TicketAccess {
 
   /** A ticket that is closed shows what it was asked, and not what later rules would ask. */
   TicketStanding standingOf(Ticket ticket) {
+    Ticket.User requester = ticket.request().requester();
     List<Requirement> stored = ticket.scope().requirements();
     return new TicketStanding(
         ticket,
@@ -105,7 +106,23 @@ final class TicketAccess {
             .flatMap(user -> find(user.name()).stream())
             .map(account -> deciderFor(ticket, account))
             .toList(),
+        find(requester.name()).filter(account -> account.id().equals(requester.id())).isPresent(),
         services.clock().instant());
+  }
+
+  /** Returns what a ticket waits for now. Its run checks that only once a minute. */
+  String messageOf(Ticket ticket) {
+    RunState state = ticket.status().state();
+    if (state != RunState.AWAITING_APPROVAL && state != RunState.AWAITING_WINDOW) {
+      return ticket.status().message();
+    }
+    TicketStanding standing = standingOf(ticket);
+    return standing
+        .whyRequesterCannotAct()
+        .orElseGet(() ->
+            standing.awaitsApproval() && unreachableClusterOf(ticket).isEmpty()
+                ? standing.verdict().message()
+                : ticket.status().message());
   }
 
   DecidingUser deciderFor(Ticket ticket, Account account) {

@@ -3,7 +3,6 @@ package io.upm.hub.tickets;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
-import io.upm.hub.api.AuditTrail.Intent;
 import io.upm.hub.api.Caller;
 import io.upm.hub.api.RequestFields;
 import io.upm.hub.fleet.FleetServices;
@@ -192,6 +191,12 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
         "",
         () -> {
           requireControl(viewed, "retry");
+          viewed
+              .standing()
+              .whyRequesterCannotAct()
+              .ifPresent(reason -> {
+                throw ApiProblem.conflict(reason);
+              });
           services
               .database()
               .change(transaction -> {
@@ -227,22 +232,12 @@ record TicketActions(FleetServices services, Runs runs, TicketHistory history) {
 
   private void audited(
       ApiCall call, ViewedTicket viewed, String verb, String diff, Runnable action) {
-    TicketTarget target = viewed.ticket().targets().getFirst();
-    String summary =
-        "%s ticket %d: %s"
-            .formatted(SUMMARIES.get(verb), viewed.number(), viewed.ticket().request().title());
     var _ =
         services
             .audit()
             .record(
                 call.caller(),
-                new Intent(
-                    "ticket." + verb,
-                    target.cluster(),
-                    target.project(),
-                    "ticket-" + viewed.number(),
-                    summary,
-                    diff),
+                viewed.ticket().intent(verb, SUMMARIES.getOrDefault(verb, verb), diff),
                 () -> {
                   action.run();
                   return true;

@@ -134,7 +134,10 @@ record TicketRoutes(
   }
 
   private RunView runOf(ViewedTicket viewed) {
+    Ticket ticket = viewed.ticket();
     return runs.find(viewed.number())
+        .map(run ->
+            run.replacingMessage(ticket.status().message(), viewed.access().messageOf(ticket)))
         .orElseThrow(() -> ApiProblem.notFound("Run", String.valueOf(viewed.number())));
   }
 
@@ -149,7 +152,7 @@ record TicketRoutes(
     return new Detail(
         Summary.of(
             ticket,
-            viewed.visibleMessage(ticket.status().message()),
+            viewed.visibleMessage(viewed.access().messageOf(ticket)),
             standing.awaited().isPresent() && refusal.isEmpty()),
         ticket.request().reason(),
         ticket.request().notBefore(),
@@ -159,7 +162,7 @@ record TicketRoutes(
         ApprovalNeeds.of(standing, viewed.access(), services.accounts()).orElse(null),
         refusal.map(ApiProblem::detail).orElse(null),
         viewed.mayControl() && !state.hasEnded() && !run.cancelling(),
-        viewed.mayControl() && state == RunState.FAILED,
+        viewed.mayControl() && state == RunState.FAILED && standing.requesterIsEnabled(),
         visibleHistory(viewed),
         visibleRun(viewed, run));
   }
@@ -201,7 +204,7 @@ record TicketRoutes(
                 .map(ticket ->
                     Summary.of(
                         ticket,
-                        access.visibleMessage(account.caller(), ticket, ticket.status().message()),
+                        access.visibleMessage(account.caller(), ticket, access.messageOf(ticket)),
                         awaiting.contains(ticket.number())))
                 .toList(),
             awaiting.size(),

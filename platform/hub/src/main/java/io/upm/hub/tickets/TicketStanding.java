@@ -22,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param requirements the ticket's own, and those that match now
  * @param approvers the enabled accounts that have the names in the ticket's approvals
+ * @param requesterIsEnabled whether the requester's own account exists and is enabled
  */
 record TicketStanding(
-    Ticket ticket, List<Requirement> requirements, List<DecidingUser> approvers, Instant now) {
+    Ticket ticket,
+    List<Requirement> requirements,
+    List<DecidingUser> approvers,
+    boolean requesterIsEnabled,
+    Instant now) {
   /** What a user can decide. */
   enum Decision {
     APPROVE,
@@ -124,6 +129,14 @@ record TicketStanding(
             () -> new Verdict(Verdict.Kind.AWAIT_WINDOW, describeDisjointWindows(), expires));
   }
 
+  /** Returns why the run would fail, because it acts as the requester. */
+  Optional<String> whyRequesterCannotAct() {
+    return Optional.of(
+            "The run acts as %s, whose account is disabled or deleted. Enable that account, or request the change again."
+                .formatted(ticket.request().requester().name()))
+        .filter(_ -> !requesterIsEnabled);
+  }
+
   private Verdict verdictForStart(Instant start) {
     if (start.isAfter(now)) {
       String why =
@@ -172,6 +185,9 @@ record TicketStanding(
                       ticket.number(),
                       decision == Decision.REVIEW ? "review" : "approval",
                       MessageLiterals.mask(ticket.status().message()))));
+    }
+    if (decision == Decision.APPROVE && !requesterIsEnabled) {
+      return whyRequesterCannotAct().map(ApiProblem::conflict);
     }
     if (decision == Decision.APPROVE && ticket.decisions().approvals().contains(decider.user())) {
       return Optional.of(

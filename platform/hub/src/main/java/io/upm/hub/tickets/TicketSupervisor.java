@@ -1,5 +1,6 @@
 package io.upm.hub.tickets;
 
+import io.upm.hub.api.Caller;
 import io.upm.hub.fleet.FleetServices;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.hub.workflows.run.RunState;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
@@ -116,6 +118,17 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
         .ifPresentOrElse(
             event -> history.record(transaction, locked, ticket, event),
             () -> TicketTable.update(transaction, ticket));
+    if (state != before.state() && (state == RunState.FAILED || state == RunState.EXPIRED)) {
+      // A change has its own entry only once it starts.
+      services
+          .audit()
+          .recordFailure(
+              transaction,
+              new Caller(ticket.request().requester().name(), List.of(), "", "")
+                  .running(new Caller.Approval(number, Set.of())),
+              ticket.intent("run", "Run", /* diff= */ ""),
+              message);
+    }
   }
 
   /** The decision has already recorded a rejection. */

@@ -37,7 +37,8 @@ class TicketStandingTest {
   }
 
   private static TicketStanding standing(Ticket ticket, Instant now, Requirement... requirements) {
-    return new TicketStanding(ticket, List.of(requirements), List.of(BOB, EVE), now);
+    return new TicketStanding(
+        ticket, List.of(requirements), List.of(BOB, EVE), /* requesterIsEnabled= */ true, now);
   }
 
   private static Requirement windowOnly(String spec) {
@@ -70,7 +71,9 @@ class TicketStandingTest {
       for (DecidingUser signer : signers) {
         ticket = ticket.approvedBy(signer.user());
       }
-      var standing = new TicketStanding(ticket, List.of(OWNER, TWO_DBAS), signers, LATER);
+      var standing =
+          new TicketStanding(
+              ticket, List.of(OWNER, TWO_DBAS), signers, /* requesterIsEnabled= */ true, LATER);
 
       assertThat(standing.verdict().kind() == Verdict.Kind.PROCEED)
           .as("%s", signers)

@@ -3,6 +3,7 @@ package io.upm.hub.workflows.run;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,5 +32,24 @@ public record RunView(
       String message,
       @Nullable Instant started,
       @Nullable Instant ended,
-      @Nullable Instant deadline) {}
+      @Nullable Instant deadline) {
+    private Step withMessage(String text) {
+      return new Step(name, kind, title, state, text, started, ended, deadline);
+    }
+  }
+
+  /** Returns a copy in which the run and its steps have a newer version of a message. */
+  public RunView replacingMessage(String stored, String current) {
+    UnaryOperator<String> replace = text -> text.equals(stored) ? current : text;
+    return new RunView(
+        id,
+        workflow,
+        parameters,
+        state,
+        replace.apply(message),
+        attempt,
+        cancelling,
+        remains,
+        steps.stream().map(step -> step.withMessage(replace.apply(step.message()))).toList());
+  }
 }

@@ -398,6 +398,11 @@ final class RunHarness implements AutoCloseable {
     }
 
     @Override
+    public void recordFailure(Handle transaction, Caller caller, Intent intent, String message) {
+      real.recordFailure(transaction, caller, intent, message);
+    }
+
+    @Override
     public List<PastChange> changesOf(String cluster, String project, String object, int limit) {
       return real.changesOf(cluster, project, object, limit);
     }
