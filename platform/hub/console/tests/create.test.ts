@@ -142,3 +142,19 @@ test("an engine that can't encrypt its backups is offered no encrypted store", a
   await button(page, 'Create backup store').click();
   expect(await field(page, 'Backup encryption').locator('option').allInnerTexts()).toEqual(['None']);
 });
+
+test("a deleted database's declarations can be deleted in the wizard", async () => {
+  const name = uniqueName('left');
+  const sets = '/clusters/local/projects/shop/unitsets';
+  await api('admin', 'POST', sets, { name, engine: 'postgresql', database: 'shop' });
+  await api('admin', 'DELETE', `${sets}/${name}?confirm=${name}&deleteVolumes=true`);
+  const page = await openAs('olivia', '/databases/new');
+  await page.getByRole('radio', { name: 'PostgreSQL' }).check();
+  await field(page, 'Name').fill(name);
+
+  await button(page, 'Delete the declared databases and users').click();
+  await button(page.getByRole('dialog'), 'Delete').click();
+
+  await see(page.getByRole('group', { name: 'YAML' }).getByText('type: postgresql'));
+  expect(await page.getByLabel('Reuse the databases and users').count()).toBe(0);
+});

@@ -1,9 +1,10 @@
 import { Button } from '@patternfly/react-core';
 import { use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Engine } from '../api';
+import { deleteLeftoverDeclarations, type Engine } from '../api';
 import { CreateProjectDialog } from '../projects/CreateProjectDialog';
 import { useAccess } from '../shared/access';
+import { ChangeDialog } from '../shared/ChangeDialog';
 import { ChoiceField } from '../shared/ChoiceField';
 import { seriesOfEdition } from '../shared/editions';
 import { Monogram } from '../shared/EngineName';
@@ -25,10 +26,12 @@ export function BasicsStep({
   engines,
   engine,
   projects,
-}: Omit<StepProps, 'engine'> & { engine?: Engine; projects: string[] }) {
+  onLeftoversDeleted,
+}: Omit<StepProps, 'engine'> & { engine?: Engine; projects: string[]; onLeftoversDeleted: () => void }) {
   const { t } = useTranslation();
   const { can } = useAccess(cluster);
   const [creatingProject, setCreatingProject] = useState(false);
+  const [deletingLeftovers, setDeletingLeftovers] = useState(false);
   const hasLeftovers = fieldMessages(use(FieldErrors), 'reuseDeclarations').length > 0;
   const newProject = (
     <Button variant="link" isInline onClick={() => setCreatingProject(true)}>
@@ -75,6 +78,13 @@ export function BasicsStep({
           onChange={(reuse) => update({ reusedFrom: reuse ? qualifiedName(values) : '' })}
         />
       )}
+      {hasLeftovers && (
+        <div>
+          <Button variant="secondary" isDanger onClick={() => setDeletingLeftovers(true)}>
+            {t('create.deleteLeftovers')}
+          </Button>
+        </div>
+      )}
       {engine?.editions && engine.editions.length > 0 && (
         <SelectField
           {...bind('edition')}
@@ -92,6 +102,22 @@ export function BasicsStep({
           label={t('common.version')}
           required={!engine.defaults}
           help={t('create.versionHelp', { series: seriesHelp })}
+        />
+      )}
+      {deletingLeftovers && (
+        <ChangeDialog
+          title={t('create.deleteLeftovers')}
+          submitLabel={t('common.delete')}
+          danger
+          staysOnPage
+          request={(options) =>
+            deleteLeftoverDeclarations({
+              path: { cluster, project: values.project, name: values.name.trim().toLowerCase() },
+              ...options,
+            })
+          }
+          onDone={onLeftoversDeleted}
+          onClose={() => setDeletingLeftovers(false)}
         />
       )}
       {creatingProject && (

@@ -180,7 +180,12 @@ function Wizard({ cluster, engines, projects }: { cluster: string; engines: Engi
           </div>
           <ProblemAlert error={apply.error} />
           <FieldErrors value={errors}>
-            {step === 'basics' && <BasicsStep {...{ cluster, form, engines, engine, projects }} />}
+            {step === 'basics' && (
+              <BasicsStep
+                {...{ cluster, form, engines, engine, projects }}
+                onLeftoversDeleted={() => void dryRun.query.refetch()}
+              />
+            )}
             {step === 'size' && props && <SizeStep {...props} />}
             {step === 'placement' && props && <PlacementStep {...props} />}
             {step === 'backup' && props && <BackupStep {...props} />}

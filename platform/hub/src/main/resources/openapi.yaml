@@ -1300,6 +1300,25 @@ paths:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/declarations:
+    delete:
+      operationId: deleteLeftoverDeclarations
+      tags: [Databases]
+      summary: Deletes the Database and DatabaseUser objects that a deleted UnitSet has left. It is refused while the UnitSet exists.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+        - {$ref: '#/components/parameters/reviewed'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/backups:
     get:
       operationId: listBackups

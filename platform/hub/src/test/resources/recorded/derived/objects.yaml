@@ -233,3 +233,9 @@ metadata: {name: orders-inspected, namespace: shop}
 spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026-12-29T02:18:00Z', database: crm, inspect: true}
 status: {since: '2026-12-29T02:19:00Z', phase: Inspecting, message: The temporary server is ready., temporarySet: recovery-1,
   inspection: {until: '2026-12-29T02:18:00Z', expires: '2026-12-30T02:19:00Z', observedGeneration: 1}}
+---
+# A user whose UnitSet was deleted.
+apiVersion: upm.syntropycloud.io/v1alpha1
+kind: DatabaseUser
+metadata: {name: retired-app, namespace: shop}
+spec: {unitSet: retired}

@@ -247,6 +247,10 @@ record ApiProbe(
             "POST " + reader + "/password",
             "{}",
             "PATCH shop/databaseusers/orders-reader"),
+        delete(
+            Right.DEVELOP,
+            SHOP + "/unitsets/retired/declarations",
+            "DELETE shop/databaseusers/retired-app"),
         write(
             Right.OWN,
             "PUT " + SHOP + "/backup-stores/s3/keys",

@@ -168,12 +168,25 @@ abstract class NewSetApiCases extends OnRecordedHub {
     HubTestClient.Answer refusal = owner.post(SETS, request.formatted(""));
 
     assertThat(refusal.invalidField()).isEqualTo("reuseDeclarations");
-    assertThat(refusal.text()).contains("kubectl -n shop delete databaseuser/again-app");
+    assertThat(refusal.text()).contains("DatabaseUser again-app");
     assertThat(exists("shop/unitsets/again")).isFalse();
     assertThat(owner.post(SETS, request.formatted(json(",'reuseDeclarations':true"))).ok())
         .asString()
         .contains("DatabaseUser again-app", "existing passwords", "--reuse-declarations");
     owner.post(SETS + "?dryRun=true", json("{'name':'other','engine':'postgresql'}")).ok();
+  }
+
+  @Test
+  void deletesOnlyDeclarationsWhoseSetIsGone() {
+    leaveUserOf("again");
+
+    developer.delete(SETS + "/again/declarations").ok();
+
+    assertThat(exists("shop/databaseusers/again-app")).isFalse();
+    owner.post(SETS + "?dryRun=true", json("{'name':'again','engine':'postgresql'}")).ok();
+    assertThat(developer.delete(SETS + "/again/declarations").status()).isEqualTo(404);
+    assertUnchanged(
+        () -> assertThat(developer.delete(SETS + "/orders/declarations").status()).isEqualTo(409));
   }
 
   @Test

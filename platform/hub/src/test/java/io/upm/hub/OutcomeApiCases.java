@@ -54,6 +54,18 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aUserThatWasNeverAppliedIsNotSaidToHaveALogin() {
+    developer.post(ORDERS + "/database-users", json("{'name':'new'}")).ok();
+    String deletion = ORDERS + "/database-users/orders-new?dryRun=true&drop=";
+
+    for (String drop : new String[] {"false", "true"}) {
+      assertThat(developer.delete(deletion + drop).ok().toString())
+          .contains("UPM has never applied the user new")
+          .doesNotContain("can still sign in", "lose their access");
+    }
+  }
+
+  @Test
   void aDatabaseIsDeletedOnlyOnceItsOwnerIs() {
     String shop = ORDERS + "/databases/orders-shop?drop=false";
     String ownerObject = "shop/databaseusers/orders-shop-owner";

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * that its applications keep their passwords after a restore. The runtime applies them to the next
  * set of that name, because it can't know in which order manifests arrive.
  */
-record LeftoverDeclarations(String namespace, String set, List<HasMetadata> objects) {
+public record LeftoverDeclarations(String namespace, String set, List<HasMetadata> objects) {
   private static final int MAX_NAMED_OBJECTS = 10;
 
-  static LeftoverDeclarations find(NamespaceReader cluster, String set) {
+  public static LeftoverDeclarations find(NamespaceReader cluster, String set) {
     return new LeftoverDeclarations(
         cluster.namespace(),
         set,
@@ -41,11 +41,12 @@ record LeftoverDeclarations(String namespace, String set, List<HasMetadata> obje
 
   ViewException refusal() {
     String cause =
-        "Databases and users are already declared for the name %s: %s. Their existing passwords would give access to the new database. Choose another name, or first delete them: kubectl -n %s delete %s"
-            .formatted(set, names(), namespace, join(LeftoverDeclarations::reference, " "));
+        "Databases and users are already declared for the name %s: %s. Their existing passwords would give access to the new database. Choose another name, or first delete them."
+            .formatted(set, names());
     return new ViewException(
         new ViewException.Remedy(cause, "create", Map.of(CreatePlanner.REUSE_FIELD, "true")),
-        "\nIf they are meant for the new database, add --reuse-declarations.");
+        "To do that, run: kubectl -n %s delete %s\nIf they are meant for the new database, add --reuse-declarations."
+            .formatted(namespace, join(LeftoverDeclarations::reference, " ")));
   }
 
   private String names() {
@@ -65,8 +66,8 @@ record LeftoverDeclarations(String namespace, String set, List<HasMetadata> obje
     return object.getKind() + " " + object.getMetadata().getName();
   }
 
-  /** Other operators have the kind Database too. */
-  private static String reference(HasMetadata object) {
+  /** Returns an argument of kubectl. Other operators have the kind Database too. */
+  public static String reference(HasMetadata object) {
     String resource =
         object instanceof Database
             ? HasMetadata.getFullResourceName(Database.class)

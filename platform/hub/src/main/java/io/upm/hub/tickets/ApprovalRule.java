@@ -62,6 +62,7 @@ record ApprovalRule(
           "database-user.rotate-password",
           "database.create",
           "database.delete",
+          "database.delete-leftovers",
           "move.*",
           "operation.*",
           "parameters.change",

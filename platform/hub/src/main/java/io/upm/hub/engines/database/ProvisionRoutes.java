@@ -20,6 +20,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
+import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -34,9 +35,12 @@ import io.upm.hub.fleet.EditedObject;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
+import io.upm.hub.fleet.UserCluster;
 import io.upm.operations.operation.DeclaredName;
 import io.upm.operations.operation.Patches;
+import io.upm.operations.planner.LeftoverDeclarations;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -95,6 +99,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
     routes.post(USERS + "/{id}/password", this::rotatePassword);
     routes.patch(USERS + "/{id}", this::changeUser);
     routes.delete(USERS + "/{id}", call -> delete(call, DatabaseUser.class, "user"));
+    routes.delete(ClusterRoutes.UNIT_SET + "/declarations", this::deleteLeftovers);
   }
 
   static <T extends CustomResource<? extends ProvisionSpec, ProvisionStatus>> Stream<T> declared(
@@ -360,24 +365,78 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       change.write(ClusterWrite.delete(object));
     }
     generatedOwner(set, object).map(owner -> describeOwner(owner, drop)).ifPresent(change::warn);
+    if (drop) {
+      change
+          .losesData(inEngine(object))
+          .describe(
+              "Drop the %s %s from %s.".formatted(noun, inEngine(object), set.name()), command);
+    } else {
+      change.describe("Stop managing the %s %s.".formatted(noun, inEngine(object)), command);
+    }
+    if (isNeverApplied(object)) {
+      return change.warn(describeNeverApplied(noun, object));
+    }
     return drop
-        ? change
-            .losesData(inEngine(object))
-            .explain(
-                List.of(
-                    "It is dropped %d s after you confirm.%s"
-                        .formatted(
-                            ProvisionSpec.DROP_DELAY.toSeconds(),
-                            type == DatabaseUser.class ? describeLostAccess(set) : "")))
-            .describe(
-                "Drop the %s %s from %s.".formatted(noun, inEngine(object), set.name()), command)
-        : change
-            .describe("Stop managing the %s %s.".formatted(noun, inEngine(object)), command)
-            .warn(
-                (type == DatabaseUser.class
-                        ? "The user stays in %s, and can still sign in with its password and use its privileges. The Secrets that UPM has generated for it are deleted. To end its access, drop it instead."
-                        : "The database stays in %s as it is.")
-                    .formatted(set.name()));
+        ? change.explain(
+            List.of(
+                "It is dropped %d s after you confirm.%s"
+                    .formatted(
+                        ProvisionSpec.DROP_DELAY.toSeconds(),
+                        type == DatabaseUser.class ? describeLostAccess(set) : "")))
+        : change.warn(
+            (type == DatabaseUser.class
+                    ? "The user stays in %s, and can still sign in with its password and use its privileges. The Secrets that UPM has generated for it are deleted. To end its access, drop it instead."
+                    : "The database stays in %s as it is.")
+                .formatted(set.name()));
+  }
+
+  private PlannedChange deleteLeftovers(ApiCall call) {
+    UserCluster cluster = sets.fleet().of(call);
+    String project = call.path("project");
+    String name = call.path("name");
+    if (cluster.find(UnitSet.class, project, name).isPresent()) {
+      throw ApiProblem.conflict(
+          "%s exists, so its databases and users are in use. Delete them one by one."
+              .formatted(name));
+    }
+    var leftovers = LeftoverDeclarations.find(cluster.reader(project), name);
+    if (leftovers.objects().isEmpty()) {
+      throw ApiProblem.notFound("A Database or DatabaseUser of", name);
+    }
+    var change = new PlannedChange(cluster, "database.delete-leftovers", project, name);
+    var arguments = new ArrayList<>(List.of("delete"));
+    for (HasMetadata object : leftovers.objects()) {
+      change.write(ClusterWrite.delete(object));
+      arguments.add(LeftoverDeclarations.reference(object));
+    }
+    return change
+        .describe(
+            "Delete the databases and users that are still declared for %s.".formatted(name),
+            ShellCommand.kubectl(arguments.toArray(String[]::new)).in(project))
+        .warn(
+            "The Secrets that UPM has generated for them are deleted too. Backups and kept volumes of %s still contain these databases and users, but UPM no longer has their passwords."
+                .formatted(name));
+  }
+
+  private static boolean isNeverApplied(CustomResource<?, ProvisionStatus> object) {
+    ProvisionStatus status = object.getStatus();
+    return status == null
+        || (status.applied() == null
+            && status.units().stream().allMatch(unit -> unit.applied() == null));
+  }
+
+  /** A call that has failed, or is still running, may have taken effect. */
+  private static String describeNeverApplied(
+      String noun, CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
+    ProvisionStatus status = object.getStatus();
+    boolean wasAttempted =
+        status != null
+            && (status.call() != null
+                || status.units().stream().anyMatch(unit -> unit.call() != null));
+    return (wasAttempted
+            ? "UPM has never applied the %s %s completely, so it may not exist in the engine. If it does, only a drop removes it."
+            : "UPM has never applied the %1$s %2$s, so there is nothing to drop. If the engine has a %1$s with that name, it stays as it is.")
+        .formatted(noun, inEngine(object));
   }
 
   private static Optional<DatabaseUser> generatedOwner(RequestedSet set, HasMetadata database) {
@@ -388,6 +447,9 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
 
   private static String describeOwner(DatabaseUser owner, boolean drop) {
     String name = owner.getMetadata().getName();
+    if (isNeverApplied(owner)) {
+      return describeNeverApplied("user", owner);
+    }
     return (drop
             ? "Its owner %s is dropped %d s after the database, and then loses its access."
                 .formatted(inEngine(owner), ProvisionSpec.DROP_DELAY.toSeconds())
