@@ -142,6 +142,15 @@ abstract class NameApiCases extends WithTickets {
                     .invalidField())
             .isEqualTo("secretKey");
       });
+      patch("shop/secrets/vault-store", "{'stringData':{'encryptionKey':'kept'}}");
+      String keys = json("{'accessKey':'valid','secretKey':'new'}");
+      assertThat(
+              owner
+                  .put(store + "/keys?dryRun=true", keys)
+                  .ok()
+                  .at("/plan/0/fields")
+                  .findValuesAsText("path"))
+          .containsExactlyInAnyOrder("data.accessKey", "data.secretKey");
       owner.patch(store, json("{'prefix':'shop','region':'eu-west-1'}")).ok();
       assertHas(
           stored("shop/backupstores/vault").path("spec"),

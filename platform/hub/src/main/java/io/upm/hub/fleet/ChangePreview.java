@@ -42,6 +42,18 @@ public final class ChangePreview {
           ? List.of()
           : FieldChanges.between(before, after);
     }
+
+    /** A Secret is not read beforehand, so all of its keys look new. This omits those that stay. */
+    private List<FieldChange> writtenFields() {
+      if (!write.kind().equals("Secret") || write.verb() != ClusterWrite.Verb.MERGE) {
+        return fields();
+      }
+      Set<String> written =
+          FieldChanges.between(HubJson.object(), write.body()).stream()
+              .map(field -> field.path().replaceFirst("^stringData\\.", "data."))
+              .collect(Collectors.toSet());
+      return fields().stream().filter(field -> written.contains(field.path())).toList();
+    }
   }
 
   /**
@@ -187,7 +199,7 @@ public final class ChangePreview {
             case DELETE -> "delete";
           };
       lines.add("%s %s %s".formatted(verb, write.kind(), write.name()));
-      for (FieldChange field : effect.fields()) {
+      for (FieldChange field : effect.writtenFields()) {
         if (!field.before().isEmpty()) {
           lines.add("- %s: %s".formatted(field.path(), redaction.text(field.before())));
         }
@@ -206,7 +218,7 @@ public final class ChangePreview {
 
   private ObjectPlan outline(Effect effect) {
     ClusterWrite write = effect.write();
-    List<FieldChange> fields = effect.fields();
+    List<FieldChange> fields = effect.writtenFields();
     boolean deletes = write.verb() == ClusterWrite.Verb.DELETE;
     Verb verb =
         write.verb() == ClusterWrite.Verb.CREATE
