@@ -234,3 +234,24 @@ test("deleting, disabling or removing a rule's last approver is warned of", asyn
   await field(dialog, 'Members').fill('Olivia');
   await warning.waitFor({ state: 'detached' });
 });
+
+test("a webhook's conflict names what was replaced, and no notification covers its dialog", async () => {
+  const name = uniqueName('hook');
+  await api('admin', 'PUT', `/webhooks/${name}`, { url: 'https://chat.invalid/first' });
+  onTestFinished(() => api('admin', 'DELETE', `/webhooks/${name}`));
+  const json = { succeeded: false, message: 'It has failed. '.repeat(60), time: new Date().toISOString() };
+  const page = await openAs('admin', '/approvals/webhooks', {
+    viewport: { width: 600, height: 700 },
+    before: (page) => page.route('**/api/v1/webhooks/*/test', (route) => route.fulfill({ json })),
+  });
+  const dialog = page.getByRole('dialog');
+  await button(row(page, name), 'Send test').click();
+  await see(page.getByText('It has failed.'));
+  await button(row(page, name), 'Edit').press('Enter');
+  await api('admin', 'PUT', `/webhooks/${name}`, { url: 'https://chat.invalid/second' });
+
+  await button(dialog, 'Cancel').click({ trial: true });
+  await button(dialog, 'Save').click();
+
+  await see(row(dialog, 'url').getByText('(replaced)'));
+});

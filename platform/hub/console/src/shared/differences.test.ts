@@ -13,6 +13,12 @@ test('a conflict lists each changed field, and only the changed lines of a text'
   ]);
 });
 
+test('a conflict shows no digest of a replaced secret', () => {
+  const changes = differences({ urlVersion: 'a1b2c3' }, { urlVersion: 'd4e5f6', keyVersion: '0a0b0c' });
+  expect(changes.map(({ path }) => path)).toEqual(['url', 'secret']);
+  expect(JSON.stringify(changes)).not.toMatch(/a1b2c3|d4e5f6|0a0b0c/);
+});
+
 test("a merge keeps what the user has typed, and takes the colleague's other fields", () => {
   const before = { name: 'Bob', disabled: false };
   expect(mergeValues(before, { ...before, name: 'Robert' }, { name: 'Bobby', disabled: true })).toEqual({

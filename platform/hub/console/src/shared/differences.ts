@@ -1,7 +1,14 @@
+import i18next from 'i18next';
 import type { FieldChange } from '../api';
 
 export const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The API has only a digest of these secrets, which changes when the secret is replaced. */
+const SECRETS_BY_DIGEST = new Map([
+  ['urlVersion', 'url'],
+  ['keyVersion', 'secret'],
+]);
 
 const textOf = (value: unknown) => (value == null ? '' : typeof value === 'string' ? value : JSON.stringify(value));
 
@@ -22,5 +29,11 @@ export function differences(before: unknown, after: unknown, path = ''): FieldCh
     );
   }
   const [old, current] = [textOf(before), textOf(after)];
-  return old === current ? [] : [{ path, before: linesOnlyIn(old, current), after: linesOnlyIn(current, old) }];
+  if (old === current) return [];
+  const secret = SECRETS_BY_DIGEST.get(path);
+  if (secret) {
+    const hidden = i18next.t('conflict.hidden');
+    return [{ path: secret, before: old && hidden, after: current && (old ? i18next.t('conflict.replaced') : hidden) }];
+  }
+  return [{ path, before: linesOnlyIn(old, current), after: linesOnlyIn(current, old) }];
 }
