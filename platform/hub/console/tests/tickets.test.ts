@@ -263,3 +263,22 @@ longTest('a project is protected at once, and loses its protection only with an 
   await api(approver, 'POST', `${ticket}/decisions`, { decision: 'approve', digest: plan.digest });
   await see(state(page, 'Done'));
 });
+
+test("a ticket's messages have the console's time zone", async () => {
+  const { number } = await api<Ticket>('olivia', 'POST', '/tickets?confirm=orders', {
+    workflow: 'restart',
+    parameters: { cluster: 'local', project: 'shop', name: 'orders' },
+    notBefore: new Date(Date.now() + 86_400_000).toISOString(),
+  });
+  onTestFinished(() => api('olivia', 'POST', `/runs/${number}/cancel`, {}));
+  const ticket = await api<Ticket>('olivia', 'GET', `/tickets/${number}`);
+  const text = 'It has waited since 2027-01-01T00:00:00Z.';
+  const json = { ...ticket, message: text, history: [{ type: 'failed', time: ticket.created, text }] };
+  const page = await openAs('olivia', `/tickets/${number}`, {
+    timezoneId: 'Asia/Shanghai',
+    before: (page) => page.route(`**/api/v1/tickets/${number}`, (route) => route.fulfill({ json })),
+  });
+
+  await see(page.getByText('It has waited since'));
+  expect(await page.getByText(/It has waited since .*08:00:00 GMT\+8/).count()).toBe(2);
+});

@@ -20,6 +20,7 @@ import { Pager } from '../shared/Toolbar';
 import { TicketTable } from '../tickets/TicketTable';
 import './overview.css';
 import { ProblemRow } from './ProblemRow';
+import { Message } from '../shared/Message';
 
 const FEED_LENGTH = 6;
 
@@ -99,7 +100,7 @@ function RecentActivity() {
             {items.map((entry) => (
               <li key={entry.sequence}>
                 <span className="upm-break">
-                  <strong>{entry.user}</strong> {entry.summary}
+                  <strong>{entry.user}</strong> <Message text={entry.summary} />
                   {entry.outcome !== 'succeeded' && (
                     <span className="upm-subtle"> ({t(`audit.outcomes.${entry.outcome}`)})</span>
                   )}

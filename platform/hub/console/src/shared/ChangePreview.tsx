@@ -60,7 +60,10 @@ function ObjectPlanView({ plan }: { plan: ObjectPlan }) {
                 </Label>
               ),
             },
-            plan.units.some((unit) => unit.why) && { title: t('change.why'), cell: (unit) => unit.why },
+            plan.units.some((unit) => unit.why) && {
+              title: t('change.why'),
+              cell: (unit) => unit.why && <Message text={unit.why} />,
+            },
           ]}
         />
       )}

@@ -1,6 +1,7 @@
 import { use, useId, type ReactNode } from 'react';
 import { FieldErrors } from './Field';
 import { fieldMessages } from './problem';
+import { Message } from './Message';
 
 interface Props<T extends string> {
   name: string;
@@ -40,7 +41,7 @@ export function ChoiceField<T extends string>({ name, label, value, onChange, ch
       ))}
       {messages.map((message) => (
         <p key={message} className="upm-error">
-          {message}
+          <Message text={message} />
         </p>
       ))}
     </fieldset>

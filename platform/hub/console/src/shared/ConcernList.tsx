@@ -31,7 +31,7 @@ export function ConcernList({ concerns }: { concerns: Concern[] }) {
           )}
           {concern.advice && (
             <p className="upm-message">
-              <strong>{t('concern.advice')}</strong> {concern.advice}
+              <strong>{t('concern.advice')}</strong> <Message text={concern.advice} />
             </p>
           )}
         </li>

@@ -13,6 +13,7 @@ import {
 import { createContext, use, useId, type ReactNode } from 'react';
 import type { FieldError } from '../api';
 import { fieldMessages } from './problem';
+import { Message } from './Message';
 
 /** The field errors of the last request. ChangeDialog and FormDialog provide them. */
 export const FieldErrors = createContext<readonly FieldError[]>([]);
@@ -59,7 +60,7 @@ export function Field({
           <HelperText id={`${id}-help`}>
             {messages.map((message) => (
               <HelperTextItem key={message} variant="error" className="upm-break" screenReaderText="">
-                {message}
+                <Message text={message} />
               </HelperTextItem>
             ))}
             {help && <HelperTextItem>{help}</HelperTextItem>}

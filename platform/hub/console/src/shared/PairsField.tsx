@@ -6,6 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { FieldErrors } from './Field';
 import type { Pair } from './form';
 import { fieldMessages } from './problem';
+import { Message } from './Message';
 
 interface Props {
   name: string;
@@ -70,7 +71,7 @@ export function PairsField({
       </datalist>
       {messages.map((message) => (
         <p key={message} className="upm-error">
-          {message}
+          <Message text={message} />
         </p>
       ))}
       <div>

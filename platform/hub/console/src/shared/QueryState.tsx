@@ -86,7 +86,7 @@ export function ProblemAlert({ error, onRemedy }: { error?: ApiError | null; onR
       </p>
       {further.map(({ field, detail }) => (
         <p key={field + detail} className="upm-message">
-          {field}: {detail}
+          {field}: <Message text={detail} />
         </p>
       ))}
     </Alert>
@@ -112,7 +112,7 @@ export function ProblemState({ error, onRetry }: { error: ApiError; onRetry: () 
           )
         }
       >
-        {error.message}
+        <Message text={error.message} />
       </Empty>
     </div>
   );

@@ -12,6 +12,7 @@ import { Section } from '../shared/Section';
 import { upmCommand } from '../shared/shellWords';
 import { Time } from '../shared/Time';
 import { useWrite } from '../shared/write';
+import { Message } from '../shared/Message';
 
 function Event({ event: { type, time, user, via, text } }: { event: TicketEvent }) {
   const { t } = useTranslation('tickets');
@@ -31,7 +32,7 @@ function Event({ event: { type, time, user, via, text } }: { event: TicketEvent 
       {type === 'planChanged' && /^[+-]/.test(text) ? (
         <Diff lines={text.trimEnd().split('\n')} label={t('event.planChanged')} />
       ) : (
-        text && <p className="upm-message">{text}</p>
+        text && <p className="upm-message">{user ? text : <Message text={text} />}</p>
       )}
     </li>
   );

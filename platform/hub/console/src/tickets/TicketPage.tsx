@@ -44,7 +44,7 @@ function Progress({ ticket: { state, message, run } }: { ticket: Ticket }) {
         component="p"
         title={
           <span className="upm-message">
-            {run.cancelling ? t('run.cancelling') : message || t(`ticket.state.${state}`)}
+            <Message text={run.cancelling ? t('run.cancelling') : message || t(`ticket.state.${state}`)} />
           </span>
         }
       >

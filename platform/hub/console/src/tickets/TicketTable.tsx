@@ -6,6 +6,7 @@ import { DataTable } from '../shared/DataTable';
 import { ticketPath } from '../shared/paths';
 import { Time } from '../shared/Time';
 import { TicketLabels } from './TicketLabels';
+import { Message } from '../shared/Message';
 
 export function TicketTable({ rows }: { rows: TicketSummary[] }) {
   const { t } = useTranslation();
@@ -15,7 +16,11 @@ export function TicketTable({ rows }: { rows: TicketSummary[] }) {
       <Link to={ticketPath(number)}>
         #{number} {title}
       </Link>
-      {state !== 'done' && <div className="upm-subtle upm-small">{message}</div>}
+      {state !== 'done' && (
+        <div className="upm-subtle upm-small">
+          <Message text={message} />
+        </div>
+      )}
     </div>
   );
   const targets = (ticket: TicketSummary) =>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { Alert } from '../../shared/Alert';
+import { Message } from '../../shared/Message';
 
 export function RecoveryNotes({ notes }: { notes: string[] }) {
   const { t } = useTranslation('database');
@@ -8,7 +9,7 @@ export function RecoveryNotes({ notes }: { notes: string[] }) {
       <div className="upm-stack upm-tight">
         {notes.map((note) => (
           <p key={note} className="upm-message">
-            {note}
+            <Message text={note} />
           </p>
         ))}
       </div>

@@ -141,7 +141,14 @@ export function OperationHistory({ runs, onChoose }: { runs: OperationRecord[]; 
               kind: 'number',
               cell: (run) => <Duration {...run} />,
             },
-            { title: t('column.message'), cell: (run) => <span className="upm-db-clamp">{run.message}</span> },
+            {
+              title: t('column.message'),
+              cell: (run) => (
+                <span className="upm-db-clamp">
+                  <Message text={run.message} />
+                </span>
+              ),
+            },
           ]}
         />
       )}

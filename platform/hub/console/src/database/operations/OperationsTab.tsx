@@ -11,6 +11,7 @@ import { useUrlSetting } from '../useUrlSetting';
 import { useOfferDenial, useOfferText } from './offers';
 import { isActive, OperationHistory, OperationRun } from './OperationRuns';
 import './operations.css';
+import { Message } from '../../shared/Message';
 
 const GROUPS = ['topology', 'lifecycle', 'capacity', 'policy', 'engine'] as const;
 
@@ -92,7 +93,7 @@ function Offer({ offer }: { offer: OperationOffer }) {
       <span id={`${id}-denial`} className="upm-message upm-small upm-db-denial">
         {denial && (
           <>
-            <BanIcon /> {denial}
+            <BanIcon /> <Message text={denial} />
           </>
         )}
       </span>

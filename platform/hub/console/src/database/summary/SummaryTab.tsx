@@ -92,7 +92,7 @@ function RunningOperations() {
     <Section title={t('summary.running')}>
       {progress && (
         <p role="status" className="upm-message">
-          <Spinner size="sm" aria-hidden /> {progress}
+          <Spinner size="sm" aria-hidden /> <Message text={progress} />
         </p>
       )}
       {calls.map((call) => (
