@@ -1,5 +1,7 @@
 package io.upm.runtime;
 
+import io.upm.api.Upgrade;
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -132,6 +134,9 @@ final class Controllers implements AutoCloseable {
         if (ServedKinds.isServed(client, Recovery.class)) {
           reconcilers.recoveries().ifPresent(recoveries -> register(recoveries, settings(scope)));
         }
+        if (ServedKinds.isServed(client, Upgrade.class)) {
+          reconcilers.upgrades().ifPresent(upgrades -> register(upgrades, settings(scope)));
+        }
       }
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, USERS)) {
@@ -169,7 +174,7 @@ final class Controllers implements AutoCloseable {
   }
 
   /**
-   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries and Plugins are
+   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades and Plugins are
    * optional.
    */
   record Reconcilers(
@@ -181,6 +186,7 @@ final class Controllers implements AutoCloseable {
       ScheduleReconciler schedules,
       Optional<StoreReconciler> stores,
       Optional<RecoveryReconciler> recoveries,
+      Optional<UpgradeReconciler> upgrades,
       DatabaseReconciler databases,
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}

@@ -1,5 +1,6 @@
 package io.upm.runtime;
 
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -166,6 +167,7 @@ public final class Main {
                         schedules,
                         Optional.of(stores),
                         Optional.of(new RecoveryReconciler(environment(client, "recovery"))),
+                        Optional.of(new UpgradeReconciler(environment(client, "upgrade"), plugins, objects)),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

@@ -125,6 +125,7 @@ final class RunningControllers implements AutoCloseable {
                         schedules,
                         backups)),
                 /* recoveries= */ Optional.empty(),
+                /* upgrades= */ Optional.empty(),
                 new DatabaseReconciler(
                     environment(client, "database", metrics),
                     engine,

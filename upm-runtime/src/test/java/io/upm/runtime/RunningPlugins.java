@@ -103,6 +103,7 @@ final class RunningPlugins implements AutoCloseable {
                     RunningControllers.environment(client, "backupschedule", metrics), plugins),
                 /* stores= */ Optional.empty(),
                 /* recoveries= */ Optional.empty(),
+                /* upgrades= */ Optional.empty(),
                 new DatabaseReconciler(
                     RunningControllers.environment(client, "database", metrics),
                     plugins,

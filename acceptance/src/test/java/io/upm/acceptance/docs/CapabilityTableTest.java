@@ -73,6 +73,7 @@ class CapabilityTableTest {
       case STANDBY -> "[standby in another cluster](operate/standby.md)";
       case ACTIVITY -> "[activity](operate/activity.md)";
       case UPGRADE_CHECK -> "[upgrade check of the data](operate/upgrade.md#the-upgrade-check)";
+      case ONLINE_UPGRADE -> "[online upgrade](operate/upgrade-online.md)";
     };
   }
 

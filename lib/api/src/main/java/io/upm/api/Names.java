@@ -375,11 +375,29 @@ public final class Names {
   /** On a Unit: the SharedPodTemplates that have reached its set, as JSON. */
   public static final String ANNOTATION_SHARED_TEMPLATES = "upm.io/shared-pod-templates";
 
-  /** The API group of the kinds Recovery and SharedPodTemplate. */
+  /** The API group of the kinds Recovery, Upgrade and SharedPodTemplate. */
   public static final String PLATFORM_GROUP = "platform." + GROUP;
 
   /** Version of the kind Recovery. */
   public static final String RECOVERY_VERSION = "v1alpha1";
+
+  /** Version of the kind Upgrade. */
+  public static final String UPGRADE_VERSION = "v1alpha1";
+
+  /** Holds an Upgrade until its set takes the writes, and its copy is gone. */
+  public static final String FINALIZER_UPGRADE = "upm.syntropycloud.io/upgrade";
+
+  /**
+   * The UID of the Upgrade that has created a UnitSet or a GrpcCall. The set has no owner, because
+   * no garbage collector may delete it while it takes the writes.
+   */
+  public static final String LABEL_UPGRADE = "upm.io/upgrade";
+
+  /** On a topology object during an online upgrade: the topology to which its clients are routed. */
+  public static final String ANNOTATION_SERVED_BY = "upm.io/served-by";
+
+  /** On a topology object: its proxies hold their clients, because an Upgrade moves the writes. */
+  public static final String ANNOTATION_HOLD_CLIENTS = "upm.io/hold-clients";
 
   /** Holds a Recovery until its temporary set, its dump and its staging objects are gone. */
   public static final String FINALIZER_RECOVERY = "upm.syntropycloud.io/recovery";

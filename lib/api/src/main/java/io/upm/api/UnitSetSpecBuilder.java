@@ -204,6 +204,16 @@ public final class UnitSetSpecBuilder {
     return this;
   }
 
+  public UnitSetSpecBuilder deletionProtection(@Nullable Boolean value) {
+    deletionProtection = value;
+    return this;
+  }
+
+  public UnitSetSpecBuilder disposable(@Nullable Boolean value) {
+    disposable = value;
+    return this;
+  }
+
   public UnitSetSpecBuilder podMonitor(@Nullable PodMonitorSpec value) {
     podMonitor = value;
     return this;

@@ -115,6 +115,7 @@ class CrdsTest {
         FailoverRecord.class,
         SharedPodTemplate.class,
         Recovery.class,
+        Upgrade.class,
         EngineResource.class);
   }
 

@@ -1,5 +1,6 @@
 package io.upm.runtime.admission;
 
+import io.upm.api.Upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -39,6 +40,7 @@ final class UnknownFieldRules {
           DatabaseUser.class,
           SharedPodTemplate.class,
           Recovery.class,
+          Upgrade.class,
           Plugin.class);
 
   private UnknownFieldRules() {}

@@ -1,5 +1,7 @@
 package io.upm.runtime.backup;
 
+import java.time.Instant;
+import io.upm.runtime.steps.StepAttempts;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.ClaimRetentionSpec;
@@ -21,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The UnitSet that a test restore or a Recovery restores a backup into, as it was observed.
+ * The UnitSet that a test restore, a Recovery or an Upgrade restores a backup into, as it was observed.
  *
  * @param restores the calls that restore its unit
  * @param pvcs the names of its PVCs
@@ -83,6 +85,23 @@ public record TemporarySet(
         .filter(Objects::nonNull)
         .filter(GrpcCallStatus::ended)
         .findFirst();
+  }
+
+  /** Returns the progress of the restore, a wait that has lasted, or nothing. */
+  public String progress(Instant now) {
+    return restores.stream()
+        .filter(call ->
+            call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING)
+        .map(call -> StepAttempts.progressOf(call, now))
+        .findFirst()
+        .or(() ->
+            unit
+                .map(one -> one.getStatus())
+                .map(UnitStatus::waitingFor)
+                .filter(wait -> StepAttempts.hasLasted(wait, now))
+                .map(wait ->
+                    "%s; upm status %s says more".formatted(wait.predicate(), set.map(one -> one.getMetadata().getName()).orElse(""))))
+        .orElse(endedRestore().isPresent() ? "starting its server" : "");
   }
 
   public boolean isReady() {

@@ -55,6 +55,11 @@ record PrimaryUnit(Optional<String> unit, String awaited, boolean isStandby) {
         Optional.empty(), "UnitSet %s is promoted".formatted(set), /* isStandby= */ true);
   }
 
+  /** An online upgrade replicates neither roles nor DDL. */
+  static PrimaryUnit inUpgrade(String set) {
+    return awaits("the online upgrade of UnitSet %s is finished or cancelled".formatted(set));
+  }
+
   private static PrimaryUnit awaits(String predicate) {
     return new PrimaryUnit(Optional.empty(), predicate);
   }

@@ -79,7 +79,9 @@ final class ProvisionObserver {
         declared.duplicates(others, provision.map(Provision::anywhere).orElse(""));
     Optional<TopologyState> topology = type.flatMap(one -> topologies.state(one, namespace, set));
     PrimaryUnit primary =
-        topology.filter(state -> state.standby().isStandby()).isPresent()
+        type.flatMap(one -> topologies.clientRoute(one, namespace, set)).isPresent()
+            ? PrimaryUnit.inUpgrade(set)
+            : topology.filter(state -> state.standby().isStandby()).isPresent()
             ? PrimaryUnit.ofStandby(set)
             : PrimaryUnit.pick(
                 set,

@@ -1,5 +1,6 @@
 package io.upm.runtime.recovery;
 
+import io.upm.runtime.steps.StepAttempts;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -15,12 +16,12 @@ import io.upm.operations.backup.LogFlush;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.backup.LastWrite;
 import io.upm.runtime.backup.TemporarySet;
-import io.upm.runtime.recovery.RecoveryDecision.Verb;
-import io.upm.runtime.recovery.RecoveryDecision.Write;
-import io.upm.runtime.recovery.StepAttempts.Done;
-import io.upm.runtime.recovery.StepAttempts.GivenUp;
-import io.upm.runtime.recovery.StepAttempts.Running;
-import io.upm.runtime.recovery.StepAttempts.State;
+import io.upm.runtime.steps.Write.Verb;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.steps.StepAttempts.Done;
+import io.upm.runtime.steps.StepAttempts.GivenUp;
+import io.upm.runtime.steps.StepAttempts.Running;
+import io.upm.runtime.steps.StepAttempts.State;
 import io.upm.spi.action.RecoveryActions;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,7 +180,7 @@ final class DecideRecovery {
     if (observed.primary().isEmpty()) {
       return attempts(step).decide(Optional.empty());
     }
-    State all = new Done(Map.of());
+    State all = new Done(Map.of(), /* message= */ "");
     for (String unit :
         Stream.concat(observed.primary().stream(), observed.readyUnits().stream())
             .distinct()
@@ -208,7 +209,7 @@ final class DecideRecovery {
     Optional<String> primary = observed.readyPrimary();
     if (observed.logSchedule().isEmpty() || primary.isEmpty()) {
       State flush =
-          new StepAttempts(observed, step, FLUSH_ATTEMPTS)
+          new StepAttempts(observed.stepCalls(), step, FLUSH_ATTEMPTS)
               .decide(primary.map(_ -> LogFlush.flushCall(set).getSpec()));
       return flush instanceof Running running
           ? Optional.of(keepRunning(running))
@@ -246,7 +247,7 @@ final class DecideRecovery {
     }
     return temporary.endedRestore().isPresent() && temporary.isReady()
         ? afterTargetReached()
-        : report.running(status, restoreProgress(temporary));
+        : report.running(status, temporary.progress(observed.now()));
   }
 
   private RecoveryStatus afterTargetReached() {
@@ -293,7 +294,7 @@ final class DecideRecovery {
           report.inspecting(status, inspection().until(), Optional.of(failed.cause()));
       case GivenUp failed when lastProgress().plus(RESTART_TIMEOUT).isBefore(observed.now()) ->
           giveUp(failed.cause());
-      default -> report.running(status, restoreProgress(observed.temporary()));
+      default -> report.running(status, observed.temporary().progress(observed.now()));
     };
   }
 
@@ -303,23 +304,6 @@ final class DecideRecovery {
 
   private RecoveryStatus.InspectionStatus inspection() {
     return Objects.requireNonNull(status.inspection());
-  }
-
-  private String restoreProgress(TemporarySet temporary) {
-    return temporary.restores().stream()
-        .filter(call ->
-            call.getStatus() != null && call.getStatus().phase() == GrpcCallStatus.Phase.RUNNING)
-        .map(call -> StepAttempts.progressOf(call, observed.now()))
-        .findFirst()
-        .or(() ->
-            temporary
-                .unit()
-                .map(unit -> unit.getStatus())
-                .map(UnitStatus::waitingFor)
-                .filter(wait -> StepAttempts.hasLasted(wait, observed.now()))
-                .map(wait ->
-                    "%s; upm status %s says more".formatted(wait.predicate(), objects.setName())))
-        .orElse(temporary.endedRestore().isPresent() ? "starting its server" : "");
   }
 
   private RecoveryStatus export(UnitSet set) {
@@ -342,7 +326,7 @@ final class DecideRecovery {
     deleteTemporarySet();
     StepAttempts load = attempts(LOAD_STEP);
     // A load that has started uses a part of the space already.
-    State space = load.hasStarted() ? new Done(Map.of()) : checkSpace("space", set);
+    State space = load.hasStarted() ? new Done(Map.of(), /* message= */ "") : checkSpace("space", set);
     return follow(
         space instanceof Done ? load.decide(onPrimary(RecoveryActions.LOAD, set)) : space,
         values ->
@@ -400,7 +384,7 @@ final class DecideRecovery {
   }
 
   private StepAttempts attempts(String step) {
-    return new StepAttempts(observed, step, MAX_ATTEMPTS);
+    return new StepAttempts(observed.stepCalls(), step, MAX_ATTEMPTS);
   }
 
   private Optional<GrpcCallSpec> onPrimary(String action, UnitSet set) {

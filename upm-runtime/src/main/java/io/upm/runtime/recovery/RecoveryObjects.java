@@ -160,17 +160,6 @@ record RecoveryObjects(Recovery recovery) {
         .withStore(spec.store());
   }
 
-  String callName(String step, int attempt) {
-    return "%s-%s-%d".formatted(setName(), step, attempt);
-  }
-
-  GrpcCall call(String name, GrpcCallSpec spec) {
-    var call = new GrpcCall();
-    call.setMetadata(metadata(name));
-    call.setSpec(spec);
-    return call;
-  }
-
   /** It is part of the set's archive, so the Recovery doesn't own it. */
   Backup logBackup(BackupSchedule schedule, String primary) {
     Backup backup = LogFlush.logBackup(schedule, primary);
@@ -178,7 +167,7 @@ record RecoveryObjects(Recovery recovery) {
     return backup;
   }
 
-  private ObjectMeta metadata(String name) {
+  ObjectMeta metadata(String name) {
     return new ObjectMetaBuilder()
         .withName(name)
         .withNamespace(recovery.getMetadata().getNamespace())

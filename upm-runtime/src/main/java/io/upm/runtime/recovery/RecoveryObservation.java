@@ -1,5 +1,6 @@
 package io.upm.runtime.recovery;
 
+import io.upm.runtime.steps.StepCalls;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.GrpcCall;
@@ -84,6 +85,12 @@ record RecoveryObservation(
 
   static RecoveryStatus statusOf(Recovery recovery, Instant now) {
     return Objects.requireNonNullElseGet(recovery.getStatus(), () -> RecoveryStatus.pending(now));
+  }
+
+  StepCalls stepCalls() {
+    var objects = new RecoveryObjects(recovery);
+    return new StepCalls(
+        objects.setName(), objects::metadata, calls, recovery.getSpec().unitSet(), now);
   }
 
   List<String> readyUnits() {

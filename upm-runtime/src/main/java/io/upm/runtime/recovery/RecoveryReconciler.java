@@ -1,5 +1,7 @@
 package io.upm.runtime.recovery;
 
+import io.upm.runtime.steps.Finalizers;
+import io.upm.runtime.steps.Write;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -42,9 +44,6 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
   static final String FIELD_MANAGER = "upm-recovery";
 
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryReconciler.class);
-
-  /** HTTP status codes that a retry will not change. */
-  private static final Set<Integer> PERMANENT_ERRORS = Set.of(400, 403, 422);
 
   private static final long MIN_POLL_MILLIS = 120;
   private static final long MAX_POLL_MILLIS = 10_000;
@@ -120,33 +119,15 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
   }
 
   private RecoveryStatus act(RecoveryObservation observed, RecoveryDecision decision) {
-    for (RecoveryDecision.Write write : decision.writes()) {
-      HasMetadata object = write.object();
-      String description = object.getKind() + " " + object.getMetadata().getName();
+    for (Write write : decision.writes()) {
       LOG.info(
           "Recovery {}: {} {}",
           observed.recovery().getMetadata().getName(),
           write.verb(),
-          description);
-      try {
-        switch (write.verb()) {
-          case CREATE -> applier.create(object);
-          case CANCEL ->
-              client
-                  .resource(object)
-                  .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
-          case DELETE -> client.resource(object).delete();
-        }
-      } catch (KubernetesClientException e) {
-        if (!PERMANENT_ERRORS.contains(e.getCode())) {
-          throw e;
-        }
-        return DecideRecovery.refused(
-            observed,
-            "%s is refused: %s"
-                .formatted(
-                    description,
-                    e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
+          write.describe());
+      Optional<String> refusal = write.send(client, applier);
+      if (refusal.isPresent()) {
+        return DecideRecovery.refused(observed, refusal.get());
       }
     }
     return decision.status();
@@ -155,9 +136,7 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
   /** Adds the finalizer, and the mark by which a copy that Velero has restored is recognized. */
   private Recovery hold(Recovery live) {
     Recovery marked = SavedOutcome.save(client, live, Optional.empty());
-    return withFinalizers(
-        marked,
-        Stream.concat(marked.getFinalizers().stream(), Stream.of(Names.FINALIZER_RECOVERY)));
+    return Finalizers.add(client, marked, Names.FINALIZER_RECOVERY);
   }
 
   private void release(Recovery ended) {
@@ -170,19 +149,6 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
         .stream()
         .filter(call -> Owners.controls(ended, call))
         .forEach(call -> client.resource(call).delete());
-    withFinalizers(
-        ended,
-        ended.getFinalizers().stream().filter(name -> !name.equals(Names.FINALIZER_RECOVERY)));
-  }
-
-  private Recovery withFinalizers(Recovery recovery, Stream<String> names) {
-    return MetadataPatch.merge(
-        client,
-        recovery,
-        Map.of(
-            "resourceVersion",
-            recovery.getMetadata().getResourceVersion(),
-            "finalizers",
-            names.distinct().toList()));
+    Finalizers.remove(client, ended, Names.FINALIZER_RECOVERY);
   }
 }

@@ -1,5 +1,7 @@
 package io.upm.runtime.topology;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -61,6 +63,11 @@ final class AppliedTopologyObjects implements TopologyObjects {
      * Returns the last reports of a namespace's objects. Several kinds may share an object name.
      */
     Map<ObjectKey, List<FollowedTopology>> reports(String namespace);
+
+    /** See {@link TopologyObjects#holdsClients}. */
+    default boolean holdsClients(ObjectKey key) {
+      return false;
+    }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(AppliedTopologyObjects.class);
@@ -162,6 +169,32 @@ final class AppliedTopologyObjects implements TopologyObjects {
       return Optional.of(ReplacementCheck.NOT_READY);
     }
     return check.findObstacle(topology, () -> find(topology, key).map(TopologyResource::new), node);
+  }
+
+  @Override
+  public Optional<ClientRoute> clientRoute(String engine, String namespace, String name) {
+    return findManaged(engine, new ObjectKey(namespace, name))
+        .flatMap(managed -> ClientRoute.of(managed.object()));
+  }
+
+  @Override
+  public void routeClients(
+      String engine, String namespace, String name, Optional<ClientRoute> route) {
+    findManaged(engine, new ObjectKey(namespace, name))
+        .filter(managed -> !ClientRoute.of(managed.object()).equals(route))
+        .ifPresent(managed ->
+            client
+                .genericKubernetesResources(TopologyKind.context(managed.topology().kind()))
+                .inNamespace(namespace)
+                .withName(name)
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    "{\"metadata\": {\"annotations\": %s}}".formatted(ClientRoute.annotations(route))));
+  }
+
+  @Override
+  public boolean holdsClients(String namespace, String name) {
+    return cache.holdsClients(new ObjectKey(namespace, name));
   }
 
   @Override

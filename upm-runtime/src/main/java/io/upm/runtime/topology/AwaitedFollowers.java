@@ -19,6 +19,10 @@ final class AwaitedFollowers {
     notifyAll();
   }
 
+  synchronized boolean isEmpty() {
+    return followers.isEmpty();
+  }
+
   synchronized void clear() {
     followers.clear();
   }

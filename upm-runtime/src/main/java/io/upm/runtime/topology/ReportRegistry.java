@@ -51,7 +51,13 @@ final class ReportRegistry {
             Collectors.groupingBy(
                 subscription -> subscription.key,
                 Collectors.flatMapping(
-                    subscription -> subscription.last.value().stream(), Collectors.toList())));
+                    subscription -> subscription.own.value().stream(), Collectors.toList())));
+  }
+
+  /** Whether a topology's followers have reacted to a {@link ClientRoute} that holds clients. */
+  boolean holdsClients(ObjectKey key) {
+    return subscriptions.stream()
+        .anyMatch(subscription -> subscription.key.equals(key) && subscription.holdsClients());
   }
 
   private Reading<FollowedTopology> read(ObjectKey key) {
@@ -138,6 +144,18 @@ final class ReportRegistry {
         before.unreachable());
   }
 
+  /** To a proxy, a move of the writes is a switchover to a node that it doesn't know yet. */
+  private static Reading<FollowedTopology> asSwitchover(Reading<FollowedTopology> reading, Instant now) {
+    return reading
+        .value()
+        .map(one ->
+            Reading.of(
+                new FollowedTopology(
+                    one.kind(), one.endpoints(), one.report(), one.epoch(), Phase.SWITCHOVER, one.unreachable()),
+                now))
+        .orElse(reading);
+  }
+
   /** Copies a report without the plugin's objects, which would keep its class loader alive. */
   private static NodeReport withoutPluginObjects(NodeReport node) {
     var details = new HashMap<>(node.details());
@@ -159,7 +177,14 @@ final class ReportRegistry {
     private final ObjectKey key;
     private final Runnable onChange;
     private volatile Set<ObjectKey> followed = Set.of();
+    private volatile Optional<ClientRoute> route = Optional.empty();
+
+    /** This topology's last report. */
+    private volatile Reading<FollowedTopology> own;
+
+    /** What its followers get, which differs during an online upgrade. */
     private volatile Reading<FollowedTopology> last;
+
     private volatile Instant changingAt = Instant.MIN;
 
     /** The followers that have yet to hold their clients for this topology's switchover. */
@@ -174,7 +199,34 @@ final class ReportRegistry {
     private Subscription(ObjectKey key, Runnable onChange) {
       this.key = key;
       this.onChange = onChange;
-      this.last = Reading.unknown(clock.instant(), key.name() + " has not been observed yet");
+      this.own = Reading.unknown(clock.instant(), key.name() + " has not been observed yet");
+      this.last = own;
+    }
+
+    void route(Optional<ClientRoute> next) {
+      if (!next.equals(route)) {
+        updateFollowers(() -> route = next);
+      }
+    }
+
+    private synchronized boolean holdsClients() {
+      return route.filter(ClientRoute::holds).isPresent() && draining.isEmpty();
+    }
+
+    private boolean isServedBy(Subscription other) {
+      return other != this
+          && other.key.namespace().equals(key.namespace())
+          && route.filter(one -> one.servedBy().equals(other.key.name())).isPresent();
+    }
+
+    /** Returns the other topologies whose clients this one serves. */
+    private List<Subscription> served() {
+      return subscriptions.stream().filter(other -> other.isServedBy(this)).toList();
+    }
+
+    /** Lets those topologies copy this one's Services again. */
+    void wakeServed() {
+      served().forEach(other -> other.onChange.run());
     }
 
     /** Returns the reports by name. Subscribes before reading them, so that no change is missed. */
@@ -228,7 +280,12 @@ final class ReportRegistry {
      * @return how long it waited
      */
     Duration awaitDrainedFollowers(Duration timeout) throws InterruptedException {
-      return draining.await(timeout);
+      Duration waited = Duration.ZERO;
+      for (Subscription other : served()) {
+        waited = waited.plus(other.draining.await(timeout));
+      }
+      // A wait that times out forgets the followers, which an Upgrade would take for a drain.
+      return route.filter(ClientRoute::holds).isPresent() ? waited : waited.plus(draining.await(timeout));
     }
 
     /** Waits until the followers have reacted to a new primary, once for each. */
@@ -255,9 +312,9 @@ final class ReportRegistry {
     }
 
     /** Ends a change of the primary ahead of the next report, and returns whether there was one. */
-    synchronized boolean publishWritable(String name) {
+    boolean publishWritable(String name) {
       Optional<FollowedTopology> waiting =
-          last.value()
+          own.value()
               .filter(one ->
                   one.phase() != Phase.STEADY && one.serving(NodeReport.Route.READWRITE).isEmpty());
       waiting.ifPresent(one -> publish(withPrimary(one, name)));
@@ -271,7 +328,27 @@ final class ReportRegistry {
               clock.instant(), "%s can't be observed: %s".formatted(key.name(), reason)));
     }
 
-    private synchronized void setReport(Reading<FollowedTopology> next) {
+    private void setReport(Reading<FollowedTopology> next) {
+      updateFollowers(() -> own = next);
+      served().forEach(other -> other.updateFollowers(() -> {}));
+    }
+
+    private Reading<FollowedTopology> forFollowers() {
+      Reading<FollowedTopology> serving =
+          route.filter(one -> !one.servedBy().equals(key.name())).isEmpty()
+              ? own
+              : subscriptions.stream()
+                  .filter(this::isServedBy)
+                  .map(other -> other.own)
+                  .findFirst()
+                  .orElseGet(() ->
+                      Reading.unknown(clock.instant(), "the set that takes the writes has not been observed yet"));
+      return route.filter(ClientRoute::holds).isPresent() ? asSwitchover(serving, clock.instant()) : serving;
+    }
+
+    private synchronized void updateFollowers(Runnable change) {
+      change.run();
+      Reading<FollowedTopology> next = forFollowers();
       Reading<FollowedTopology> before = last;
       if (!isIn(Phase.SWITCHOVER, next)) {
         draining.clear();

@@ -98,6 +98,14 @@ final class ServiceRouter {
       return moreStepsFollow && !routes.hasPrimary();
     }
 
+    /** Whether {@link #copyTargets} maintains its Services. */
+    boolean isServedByAnother() {
+      return Optional.ofNullable(owner().getMetadata().getAnnotations())
+          .map(all -> all.get(Names.ANNOTATION_SERVED_BY))
+          .filter(other -> !other.equals(name()))
+          .isPresent();
+    }
+
     private RoutePlan.Labels labels() {
       return builder.labels();
     }
@@ -181,6 +189,27 @@ final class ServiceRouter {
     applySlices(request, Route.READONLY, members, problems);
     deleteSlices(request, existing, members, problems);
     return problems;
+  }
+
+  /** Lets a topology's Services select the Pods that those of another one select. */
+  void copyTargets(TopologyServices builder, String other) {
+    String namespace = builder.owner().getMetadata().getNamespace();
+    for (Route route : List.of(Route.READWRITE, Route.READONLY)) {
+      Optional<Service> own =
+          caches.service(namespace, TopologyServices.serviceName(builder.labels().name(), route));
+      Optional<Service> serving = caches.service(namespace, TopologyServices.serviceName(other, route));
+      if (own.isPresent() && serving.isPresent()) {
+        var spec = own.get().getSpec();
+        int port = spec.getPorts().getFirst().getPort();
+        applier.apply(builder.service(route, spec.getType(), port, targetOf(serving.get())), own.get());
+      }
+    }
+  }
+
+  private static Target targetOf(Service service) {
+    return new Target(
+        service.getSpec().getSelector(),
+        Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()));
   }
 
   /** Removes a deleted object's labels from all Pods. Its Services are garbage-collected. */
@@ -297,10 +326,7 @@ final class ServiceRouter {
         caches
             .service(request.namespace(), readWriteServiceName(request))
             .filter(service -> Owners.controls(request.owner(), service))
-            .map(Service::getSpec)
-            .map(spec ->
-                new Target(
-                    spec.getSelector(), Boolean.TRUE.equals(spec.getPublishNotReadyAddresses())));
+            .map(ServiceRouter::targetOf);
     return before
         .filter(target ->
             !hasExternalPrimary && target.singlePod() && request.routes().nextPrimary().isPresent())
@@ -311,6 +337,9 @@ final class ServiceRouter {
     int port = request.endpoints().getFirst().port();
     Optional<Service> cached =
         caches.service(request.namespace(), TopologyServices.serviceName(request.name(), route));
+    if (cached.isPresent() && request.isServedByAnother()) {
+      return;
+    }
     if (route == Route.READONLY && !request.hasReadOnlyService()) {
       cached
           .filter(service -> Owners.controls(request.owner(), service))

@@ -225,6 +225,11 @@ public final class TopologyLoops implements AutoCloseable {
     }
 
     @Override
+    public boolean holdsClients(ObjectKey key) {
+      return reports.holdsClients(key);
+    }
+
+    @Override
     public Map<ObjectKey, List<FollowedTopology>> reports(String namespace) {
       return reports.reportsIn(namespace);
     }

@@ -61,6 +61,20 @@ public interface TopologyObjects {
    */
   Optional<String> replacementObstacle(String engine, String namespace, String name, String node);
 
+  /** Returns where an online upgrade routes the object's clients; empty outside of one. */
+  default Optional<ClientRoute> clientRoute(String engine, String namespace, String name) {
+    return Optional.empty();
+  }
+
+  /** Sets or removes that route. Writes nothing if the object has it, or doesn't exist. */
+  default void routeClients(
+      String engine, String namespace, String name, Optional<ClientRoute> route) {}
+
+  /** Whether the object's proxies have reacted to a route that holds their clients. */
+  default boolean holdsClients(String namespace, String name) {
+    return false;
+  }
+
   /** Calls the listener with namespace and name after each change of a topology object's status. */
   void onChange(java.util.function.BiConsumer<String, String> listener);
 

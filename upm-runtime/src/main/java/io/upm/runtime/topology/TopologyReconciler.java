@@ -1,5 +1,7 @@
 package io.upm.runtime.topology;
 
+import io.upm.runtime.topology.routing.RoutePlan;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
@@ -191,6 +193,7 @@ final class TopologyReconciler implements AutoCloseable {
             current.get(), legacyOperator.noteOnce(current.get().raw()).stream().toList());
         return RequeuePolicy.IDLE_INTERVAL;
       }
+      followClientRoute(current.get());
       return reconcileOnce(
           new ReconcileContext(
               current.get(), controller.topology(key), actor.readMemory(current.get())));
@@ -212,6 +215,18 @@ final class TopologyReconciler implements AutoCloseable {
       statusWriter.invalidate();
       return requeue.afterFailure();
     }
+  }
+
+  /** It comes first, because this topology's own servers may be down for their upgrade. */
+  private void followClientRoute(TopologyResource object) {
+    subscription.route(ClientRoute.of(object));
+    subscription.wakeServed();
+    ClientRoute.otherServerOf(object)
+        .ifPresent(other -> {
+          ManagedTopology topology = controller.topology(key);
+          var labels = new RoutePlan.Labels(topology.kind().labelPrefix(), key.name());
+          dependencies.router().copyTargets(new TopologyServices(object.raw(), labels, topology.ports()), other);
+        });
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.upm.runtime.recovery;
 
+import io.upm.runtime.steps.Write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -94,9 +95,9 @@ final class RecoveryWorld {
   /** Does what a runtime does that is killed before it writes the status. */
   RecoveryStatus reconcileWithoutStatus() {
     RecoveryDecision decision = DecideRecovery.decide(observe());
-    for (RecoveryDecision.Write write : decision.writes()) {
+    for (Write write : decision.writes()) {
       switch (write.object()) {
-        case GrpcCall call when write.verb() == RecoveryDecision.Verb.CREATE -> calls.add(call);
+        case GrpcCall call when write.verb() == Write.Verb.CREATE -> calls.add(call);
         case GrpcCall call -> {
           var json = new JsonMapper();
           call.setSpec(
@@ -106,7 +107,7 @@ final class RecoveryWorld {
         }
         case UnitSet set ->
             temporarySet =
-                Optional.of(set).filter(_ -> write.verb() == RecoveryDecision.Verb.CREATE);
+                Optional.of(set).filter(_ -> write.verb() == Write.Verb.CREATE);
         default -> logBackup = Optional.of((Backup) write.object());
       }
     }

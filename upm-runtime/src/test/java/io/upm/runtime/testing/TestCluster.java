@@ -53,6 +53,7 @@ public final class TestCluster implements AutoCloseable {
           "engines.upm.syntropycloud.io",
           "sharedpodtemplates.platform.upm.syntropycloud.io",
           "recoveries.platform.upm.syntropycloud.io",
+          "upgrades.platform.upm.syntropycloud.io",
           "failoverrecords.upm.syntropycloud.io");
 
   private static final String OCCUPIED =

@@ -44,6 +44,28 @@ final class ReportRegistryTest {
   }
 
   @Test
+  void aFollowerIsHeldAndThenGetsTheReportOfTheTopologyThatServes() {
+    ReportRegistry.Subscription next = board.register(new ObjectKey("db", "shop-next"), () -> {});
+    shop.publish(seen(Route.READWRITE, 1));
+    next.publish(seen(Route.READWRITE, 2));
+    read("shop");
+    proxy.reconciled();
+
+    shop.route(Optional.of(new ClientRoute("shop", /* holds= */ true)));
+    assertThat(board.holdsClients(new ObjectKey("db", "shop"))).isFalse();
+    assertThat(read("shop").value().orElseThrow().phase()).isEqualTo(Phase.SWITCHOVER);
+    proxy.reconciled();
+    assertThat(board.holdsClients(new ObjectKey("db", "shop"))).isTrue();
+
+    shop.route(Optional.of(new ClientRoute("shop-next", /* holds= */ false)));
+    shop.invalidate("its servers are being upgraded");
+    assertThat(read("shop").value()).contains(seen(Route.READWRITE, 2));
+    int before = woken.get();
+    next.publish(seen(Route.READONLY, 2));
+    assertThat(woken).hasValue(before + 1);
+  }
+
+  @Test
   void aReportEndsWithAFailedObservationAndWithItsObject() {
     shop.publish(seen(Route.READWRITE, 0));
     assertThat(read("shop").known()).isTrue();

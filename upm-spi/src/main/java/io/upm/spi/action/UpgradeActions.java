@@ -28,5 +28,11 @@ public final class UpgradeActions {
   /** The parameter with the target version, in the form of {@code spec.version}. */
   public static final String VERSION = "version";
 
+  /**
+   * An optional value in the result of {@link #PREPARE}: a sentence about what the upgrade has to
+   * rebuild. A rehearsal reports it.
+   */
+  public static final String REBUILDS = "rebuilds";
+
   private UpgradeActions() {}
 }

@@ -13,6 +13,7 @@ public sealed interface Capability
         BackupCapability,
         ImportCapability,
         LogArchiveCapability,
+        OnlineUpgradeCapability,
         RecoveryCapability,
         StandbyCapability,
         UpgradeCheckCapability {
@@ -25,7 +26,8 @@ public sealed interface Capability
     IMPORT("import"),
     STANDBY("standby"),
     ACTIVITY("activity"),
-    UPGRADE_CHECK("upgradeCheck");
+    UPGRADE_CHECK("upgradeCheck"),
+    ONLINE_UPGRADE("onlineUpgrade");
 
     private final String id;
 
@@ -39,7 +41,7 @@ public sealed interface Capability
     }
   }
 
-  /** Returns its kind. Only the seven types of this package override it. */
+  /** Returns its kind. Only the types of this package override it. */
   Kind kind();
 
   /**

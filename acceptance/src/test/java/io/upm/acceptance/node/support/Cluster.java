@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import io.upm.api.Names;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -462,7 +463,7 @@ public final class Cluster implements AutoCloseable {
   private static ResourceDefinitionContext context(String kind) {
     String version = kind.startsWith("Unit") ? "v1alpha2" : "v1alpha1";
     return new ResourceDefinitionContext.Builder()
-        .withGroup(GROUP)
+        .withGroup(kind.equals("Upgrade") ? Names.PLATFORM_GROUP : GROUP)
         .withVersion(version)
         .withKind(kind)
         .withPlural(kind.toLowerCase(java.util.Locale.ROOT) + "s")

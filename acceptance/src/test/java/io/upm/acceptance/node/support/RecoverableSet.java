@@ -63,12 +63,14 @@ final class RecoverableSet implements AutoCloseable {
 
   /** Runs statements on the primary, and returns the first column of the last query. */
   List<String> sql(String database, String... statements) {
-    String url =
-        "jdbc:%s://%s/%s"
-            .formatted(
-                isMysql ? "mysql" : "postgresql",
-                cluster.podAddress(site.unitNames().size() == 1 ? NAME + "-0" : site.primary()),
-                database);
+    return sqlAt(
+        cluster.podAddress(site.unitNames().size() == 1 ? NAME + "-0" : site.primary()),
+        database,
+        statements);
+  }
+
+  List<String> sqlAt(String host, String database, String... statements) {
+    String url = "jdbc:%s://%s/%s".formatted(isMysql ? "mysql" : "postgresql", host, database);
     var values = new ArrayList<String>();
     try (Connection connection =
             DriverManager.getConnection(url, site.administrator(), site.password());

@@ -1,5 +1,6 @@
 package io.upm.host.capability;
 
+import io.upm.spi.capability.OnlineUpgradeCapability;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.records.capability.ImportCodec;
 import io.upm.records.capability.ImportCodec.Step;
@@ -79,6 +80,7 @@ public final class CapabilityActions {
       case StandbyCapability standby -> ofStandby(standby);
       case ActivityCapability activity -> ofActivity(activity);
       case UpgradeCheckCapability check -> List.of(ofUpgradeCheck(check, engine));
+      case OnlineUpgradeCapability upgrade -> OnlineUpgradeActions.of(upgrade);
     };
   }
 
@@ -209,8 +211,8 @@ public final class CapabilityActions {
     }
   }
 
-  /** The runtime repeats each failed call of a recovery, so a refusal must be a result. */
-  private static <P> BiFunction<P, ActionContext, ActionResult> withRefusal(
+  /** The runtime repeats each failed call of its own steps, so a refusal must be a result. */
+  static <P> BiFunction<P, ActionContext, ActionResult> withRefusal(
       BiFunction<P, ActionContext, ActionResult> work) {
     return (parameters, context) -> {
       try {

@@ -1,5 +1,6 @@
 package io.upm.host.plugin;
 
+import io.upm.records.capability.OnlineUpgradeCodec;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.action.UpgradeActions;
@@ -15,6 +16,8 @@ public final class ConcurrentActions {
         || action.equals(ProvisionDescriptor.END_SESSIONS_ACTION)
         || RecoveryActions.onlyReads(action)
         || action.equals(RecoveryActions.CREATE_RESTORE_POINT)
-        || UpgradeActions.CHECK.equals(action);
+        || UpgradeActions.CHECK.equals(action)
+        // Clients may be waiting for these, and they exclude each other in the server.
+        || OnlineUpgradeCodec.isAction(action);
   }
 }

@@ -1,5 +1,8 @@
 package io.upm.operations.operation;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.upm.api.Upgrade;
+import java.net.HttpURLConnection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Names;
@@ -59,6 +62,29 @@ public final class TargetReader {
           namespace);
     }
     return ofUnit(unit);
+  }
+
+  /** Returns the target, or the copy that takes a whole set's writes during an online upgrade. */
+  public Target writerOf(Target target) {
+    return Optional.of(target)
+        .filter(Target::whole)
+        .flatMap(_ -> findUpgrade(target.name()))
+        .filter(upgrade -> !upgrade.ended() && upgrade.getStatus() != null)
+        .filter(upgrade -> upgrade.getStatus().writer().equals(upgrade.copyName()))
+        .map(upgrade -> find("unitset/" + upgrade.copyName()))
+        .orElse(target);
+  }
+
+  /** A user who may connect needn't be allowed to read Upgrades. */
+  private Optional<Upgrade> findUpgrade(String name) {
+    try {
+      return Optional.ofNullable(client.resources(Upgrade.class).inNamespace(namespace).withName(name).get());
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   /** Reads the target's current state. */

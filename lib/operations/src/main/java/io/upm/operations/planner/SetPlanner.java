@@ -1,5 +1,6 @@
 package io.upm.operations.planner;
 
+import io.upm.operations.status.StatusAssembly;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -142,6 +143,9 @@ public record SetPlanner(
     var plan = new OperationPlan();
     new RelatedSets(cluster, set, others, engines).planUnlinking(plan);
     plan.write(ObjectWrite.delete(set));
+    StatusAssembly.onlineUpgradeWarning(snapshot)
+        .ifPresent(running ->
+            plan.refuse(OperationPlan.Reason.STATE, running + " Its copy needs this set's Services and Secrets."));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion =

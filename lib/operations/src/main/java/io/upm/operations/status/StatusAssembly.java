@@ -265,6 +265,7 @@ public final class StatusAssembly {
     StatusRemedy operations = StatusRemedy.open(Page.OPERATIONS);
     return Stream.of(
             withRemedies(standbyWarning().stream(), operations),
+            withRemedies(onlineUpgradeWarning(snapshot).stream(), operations),
             withRemedies(set.map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning).stream()),
             withRemedies(
                 snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).limit(1),
@@ -294,6 +295,15 @@ public final class StatusAssembly {
   private static Stream<StatusWarning> withRemedies(
       Stream<String> messages, StatusRemedy... remedies) {
     return messages.map(message -> StatusWarning.of(message, remedies));
+  }
+
+  /** Says which set takes the writes, if an online upgrade is running. */
+  public static Optional<String> onlineUpgradeWarning(Snapshot snapshot) {
+    return snapshot.topologies().stream()
+        .flatMap(topology -> Stream.ofNullable(topology.getMetadata().getAnnotations()))
+        .flatMap(annotations -> Stream.ofNullable(annotations.get(Names.ANNOTATION_SERVED_BY)))
+        .findFirst()
+        .map("An online upgrade is running, and UnitSet %s takes the writes. Schema changes are refused until it is finished or cancelled."::formatted);
   }
 
   private Optional<String> standbyWarning() {

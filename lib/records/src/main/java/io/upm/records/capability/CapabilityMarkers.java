@@ -36,6 +36,7 @@ public record CapabilityMarkers(Set<String> actions, boolean hasBackups, boolean
       case IMPORT -> actions.contains(ImportCodec.Step.START.action());
       case STANDBY -> actions.contains(StandbyProtocol.DEMOTE_ACTION);
       case UPGRADE_CHECK -> actions.contains(UpgradeActions.CHECK);
+      case ONLINE_UPGRADE -> actions.contains(OnlineUpgradeCodec.Action.HAND_OVER.id());
       case ACTIVITY -> false;
     };
   }

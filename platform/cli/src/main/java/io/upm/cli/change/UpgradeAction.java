@@ -1,5 +1,17 @@
 package io.upm.cli.change;
 
+import io.upm.operations.operation.ActionCall;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallStatus;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.upm.operations.planner.LifecyclePlanner;
+import java.util.Map;
+import io.upm.operations.planner.NamespaceReader;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.operations.planner.OnlineUpgradePlanner;
+import io.upm.operations.operation.Target;
+import io.upm.operations.operation.TargetReader;
+import io.upm.spi.action.UpgradeActions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
@@ -60,6 +72,41 @@ record UpgradeAction(SetChange change, String name, String version, Optional<Str
     if (before.needsCheck()) {
       SetChangeProgress.backupNotice(change.read(name)).ifPresent(change::print);
     }
+  }
+
+  /** Runs the engine's preparation on the primary, and waits until its Unit reports that. */
+  void prepare(Map<String, String> parameters) throws InterruptedException {
+    NamespaceReader cluster = change.runner().cluster();
+    ObjectNode values = JsonNodeFactory.instance.objectNode();
+    parameters.forEach(values::put);
+    Target target = new TargetReader(cluster.client(), cluster.namespace()).find(name);
+    GrpcCall planned =
+        ActionCall.of(
+            target.preferredUnit(),
+            new ActionCall.Request(
+                UpgradeActions.PREPARE,
+                values.put(UpgradeActions.VERSION, version),
+                /* secret= */ Optional.empty(),
+                /* stopEngine= */ false));
+    String call =
+        change
+            .runner()
+            .create(LifecyclePlanner.runAction(target, planned, /* destructive= */ false), GrpcCall.class)
+            .getMetadata()
+            .getName();
+    GrpcCallStatus status =
+        change
+            .await("kubectl get grpccall " + call, () -> ActionCall.checkProgress(cluster.require(GrpcCall.class, call)))
+            .getStatus();
+    if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
+      throw new CliException(
+          ExitCodes.FAILURE, "nothing was changed, because the preparation has failed: " + status.message());
+    }
+    change.await(
+        "upm status " + name,
+        () ->
+            new Poller.Result<>(
+                true, new OnlineUpgradePlanner(planner().sets()).isPreparedFor(version), "preparing " + name));
   }
 
   /** Leaves the check to the runtime. Consent never replaces a backup that the set can take. */

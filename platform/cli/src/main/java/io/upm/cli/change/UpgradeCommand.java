@@ -1,5 +1,13 @@
 package io.upm.cli.change;
 
+import java.util.ArrayList;
+import io.upm.cli.support.Assignments;
+import java.util.List;
+import io.upm.operations.planner.OnlineUpgradePlanner;
+import java.util.stream.Stream;
+import io.upm.api.UnitSet;
+import io.upm.api.Upgrade;
+import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
@@ -20,7 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "upgrade",
     description = {
-      "Changes the engine's version in a rolling update, with the primary last. First it checks the new image, the configuration and the data while the previous version serves, and changes nothing if that fails. An irreversible upgrade starts with a backup. For a set without spec.backup, it asks instead."
+      "Changes the engine's version in a rolling update, with the primary last. First it checks the new image, the configuration and the data while the previous version serves, and changes nothing if that fails. An irreversible upgrade starts with a backup. For a set without spec.backup, it asks instead.",
+      "If the engine supports it, another release series is built beside the running one instead. Go on with --cutover, and then with --finish or --rollback."
     },
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
@@ -35,7 +44,9 @@ import picocli.CommandLine.Spec;
     footer = {
       "  upm upgrade demo --to 1.2.4 --check",
       "  upm upgrade demo --to 1.2.4",
-      "  upm upgrade demo --to 1.2.4 --image registry.example.com/mine:1.2.4"
+      "  upm upgrade demo --to 1.2.4 --image registry.example.com/mine:1.2.4",
+      "  upm upgrade demo --to 2.0.1 --rehearse",
+      "  upm upgrade demo --to 2.0.1 && upm upgrade demo --cutover && upm upgrade demo --finish"
     })
 public final class UpgradeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -58,9 +69,8 @@ public final class UpgradeCommand implements Callable<Integer> {
   @Option(
       names = {"--to", "--version"},
       paramLabel = "VERSION",
-      required = true,
       description = "The new version, as in spec.version.")
-  private String version;
+  private @Nullable String version;
 
   @Option(
       names = "--image",
@@ -74,26 +84,134 @@ public final class UpgradeCommand implements Callable<Integer> {
           "Only checks the upgrade, and says whether it is irreversible. The spec stays as it is.")
   private boolean checkOnly;
 
+  @Option(
+      names = "--rehearse",
+      description =
+          "Upgrades a copy from the set's backups, and reports the time, the obstacles and what is rebuilt.")
+  private boolean rehearse;
+
+  @Option(names = "--keep", description = "Keeps the copy of --rehearse for your own tests.")
+  private boolean keep;
+
+  @Option(
+      names = "--offline",
+      description =
+          "Upgrades to another release series in place, with an outage. A set with spec.backup is rehearsed first.")
+  private boolean offline;
+
+  @Option(
+      names = {"-p", "--parameter"},
+      paramLabel = "NAME=VALUE",
+      description = "Parameter of the engine's action prepare-upgrade. Can be repeated.")
+  private List<String> parameters = new ArrayList<>();
+
+  @Option(names = "--cutover", description = "Moves the writes of an online upgrade to the new version.")
+  private boolean cutover;
+
+  @Option(names = "--rollback", description = "Moves them back, with every write made since.")
+  private boolean rollback;
+
+  @Option(
+      names = "--finish",
+      description = "Upgrades the set itself after a cutover, and deletes the copy. This ends the way back.")
+  private boolean finish;
+
+  @Option(
+      names = "--cancel",
+      description = "Ends an online upgrade or a rehearsal. The previous version keeps all writes.")
+  private boolean cancel;
+
   @Override
   public Integer call() throws InterruptedException {
-    if (checkOnly && !waiting.waits()) {
-      throw new CliException(
-          ExitCodes.USAGE, "--check waits for its result, so it can't be used with --wait=false");
-    }
+    checkUsage();
     try (KubernetesClient client = connection.open()) {
       var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
-      var upgrade =
-          new UpgradeAction(
-              change, name, version.strip(), Optional.ofNullable(image).map(String::strip));
-      if (checkOnly) {
-        return upgrade.checkOnly(override.isGiven());
+      var online = new OnlineUpgradeAction(change, change.read(name).getMetadata().getName(), waiting.waits());
+      if (version != null) {
+        return upgradeTo(
+            new Goal(version.strip(), Optional.ofNullable(image).map(String::strip), Assignments.flat(parameters)),
+            online);
       }
-      if (waiting.waits()) {
-        upgrade.checkAndUpgrade();
+      if (cutover) {
+        online.cutOver();
+      } else if (rollback) {
+        online.rollBack();
+      } else if (finish) {
+        online.finish();
       } else {
-        upgrade.start(override.isGiven());
+        online.cancel(rehearse);
       }
       return ExitCodes.OK;
     }
+  }
+
+  private void checkUsage() {
+    require(
+        Stream.of(version != null, cutover, rollback, finish, cancel).filter(given -> given).count() == 1,
+        "give one of --to, --cutover, --rollback, --finish and --cancel");
+    require(
+        Stream.of(checkOnly, rehearse, offline).filter(given -> given).count() <= 1,
+        "give only one of --check, --rehearse and --offline");
+    require(
+        version != null || !(checkOnly || offline || keep || image != null || !parameters.isEmpty() || (rehearse && !cancel)),
+        "this option needs --to");
+    require(rehearse || !keep, "--keep needs --rehearse");
+    require(waiting.waits() || !checkOnly, "--check waits for its result, so it can't be used with --wait=false");
+    require(waiting.waits() || !offline, "--offline waits for its rehearsal, so it can't be used with --wait=false");
+  }
+
+  private static void require(boolean holds, String message) {
+    if (!holds) {
+      throw new CliException(ExitCodes.USAGE, message);
+    }
+  }
+
+  private int upgradeTo(Goal goal, OnlineUpgradeAction online) throws InterruptedException {
+    var upgrade = new UpgradeAction(online.change(), online.name(), goal.version(), goal.image());
+    if (checkOnly) {
+      return upgrade.checkOnly(override.isGiven());
+    }
+    OnlineUpgradePlanner planner = online.planner();
+    Optional<Upgrade> running = planner.findUpgrade().filter(one -> !one.ended());
+    if (rehearse) {
+      online.rehearse(goal, keep);
+    } else if (running.filter(goal::isThatOf).isPresent() && !offline) {
+      online.start(goal);
+    } else if (running.isPresent() && planner.needsPreparation(goal.version())) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "%s is being upgraded online to %s. Finish that with --finish, or end it with --cancel"
+              .formatted(online.name(), running.get().getSpec().version()));
+    } else if (!offline && planner.isOnline(goal.version())) {
+      requireBackups(planner, goal);
+      online.start(goal);
+    } else if (waiting.waits()) {
+      upgradeInPlace(goal, online, upgrade);
+    } else {
+      upgrade.start(override.isGiven());
+    }
+    return ExitCodes.OK;
+  }
+
+  private static void requireBackups(OnlineUpgradePlanner planner, Goal goal) {
+    UnitSet set = planner.sets().set();
+    if (set.getSpec().backup() == null) {
+      throw new CliException(
+          ExitCodes.FAILURE,
+          "an online upgrade restores a copy from the set's backups, but %1$s has no spec.backup. To upgrade in place with an outage, run: upm upgrade %1$s -n %2$s --to %3$s --offline"
+              .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace(), goal.version()));
+    }
+  }
+
+  private void upgradeInPlace(Goal goal, OnlineUpgradeAction online, UpgradeAction upgrade)
+      throws InterruptedException {
+    OnlineUpgradePlanner planner = online.planner();
+    if (offline && planner.sets().set().getSpec().backup() != null) {
+      online.rehearse(goal, /* keep= */ false);
+    }
+    if (offline && planner.needsPreparation(goal.version())) {
+      upgrade.prepare(goal.parameters());
+    }
+    upgrade.checkAndUpgrade();
   }
 }

@@ -101,7 +101,7 @@ public final class ConnectCommand extends BaseCommand {
       } else if (uri) {
         printUri(destination.uri(Optional.empty()));
       } else {
-        return runShell(client, target, destination);
+        return runShell(client, reader.writerOf(target), destination);
       }
       return ExitCodes.OK;
     }
@@ -148,7 +148,7 @@ public final class ConnectCommand extends BaseCommand {
               client
                   .pods()
                   .inNamespace(target.namespace())
-                  .withName(reader.refresh(target).servingUnit().getMetadata().getName()),
+                  .withName(reader.writerOf(reader.refresh(target)).servingUnit().getMetadata().getName()),
           remotePort,
           spec.commandLine().getErr());
     }

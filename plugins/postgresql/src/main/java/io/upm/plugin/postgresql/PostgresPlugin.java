@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql;
 
+import io.upm.plugin.postgresql.online.PostgresOnlineUpgrade;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.config.RequireTlsDefault;
@@ -231,7 +232,8 @@ public final class PostgresPlugin implements EnginePlugin {
         ActivityCapability.readOnly()
             .withCancel(PostgresSessionSignals::cancel)
             .withTerminate(PostgresSessionSignals::terminate),
-        UpgradeCheckCapability.of(PrimaryDataCheck::run));
+        UpgradeCheckCapability.of(PrimaryDataCheck::run),
+        new PostgresOnlineUpgrade());
   }
 
   @Override

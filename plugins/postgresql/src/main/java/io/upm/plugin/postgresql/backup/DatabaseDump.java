@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.plugin.postgresql.load.UpgradeTraces;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.BackupParameters;
 import io.upm.plugin.kit.backup.NewBackup;
@@ -116,6 +117,10 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     BackupSource.requireCurrentData(context);
+    if (!query(PostgresLogin.MAINTENANCE, UpgradeTraces.FIND, context).isEmpty()) {
+      throw PluginException.user(
+          "A dump would contain the triggers of the running online upgrade. Take a physical-backup, or finish or cancel the upgrade.");
+    }
     String named = Objects.requireNonNullElse(parameters.database(), "");
     List<String> names =
         named.isBlank()

@@ -1,5 +1,8 @@
 package io.upm.plugin.postgresql.backup;
 
+import java.util.HexFormat;
+import io.upm.plugin.postgresql.client.PostgresLogin;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -48,6 +51,10 @@ record RestoredData(
   private static final String INVALID_DATABASES =
       "COPY (SELECT datname FROM pg_catalog.pg_database WHERE datconnlimit = -2 OR dattablespace = 1663"
           + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NULL ORDER BY 1) TO %s";
+
+  private static final String DATABASES_IN_UPGRADE =
+      "COPY (SELECT encode(namesend(datname), 'hex') FROM pg_catalog.pg_database WHERE datallowconn AND datconnlimit <> -2"
+          + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NOT NULL AND EXISTS (%s)) TO %s";
 
   /** Besides {@link StandbyStart#CAPACITY}, a server needs these to keep all of the data. */
   private static final List<String> DATA_SETTINGS =
@@ -149,6 +156,19 @@ record RestoredData(
       statements.add(lockOtherRoles(context));
     }
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));
+    Path upgraded = outputFile.resolveSibling("databases-in-upgrade");
+    statements.add(DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
+    runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
+    for (String hex : Files.readAllLines(upgraded)) {
+      String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
+      runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(), context);
+    }
+    return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
+  }
+
+  private static void runSingleUser(
+      Path data, String database, List<String> statements, ActionContext context) throws IOException {
+    Instance instance = context.instance();
     Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());
     var arguments =
         new ArrayList<>(
@@ -164,7 +184,7 @@ record RestoredData(
     Stream.concat(StandbyStart.CAPACITY.keySet().stream(), DATA_SETTINGS.stream())
         .filter(configured::containsKey)
         .forEach(name -> arguments.add("--" + name + "=" + configured.get(name)));
-    arguments.add("postgres");
+    arguments.addAll(List.of("--default_transaction_read_only=off", "--", database));
     PostgresPrograms.of(instance)
         .run(
             context.processes(),
@@ -172,7 +192,6 @@ record RestoredData(
             arguments,
             String.join("\n", statements) + "\n",
             PrivateRecovery.UNLIMITED);
-    return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
   }
 
   /** They have the passwords and privileges of that time, which may have been revoked since. */

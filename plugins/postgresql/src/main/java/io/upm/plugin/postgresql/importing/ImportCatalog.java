@@ -5,20 +5,20 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** Catalog queries about the objects that an import copies. They work from PostgreSQL 12 on. */
-final class ImportCatalog {
+/** Catalog queries about the objects that an import or an online upgrade replicates. They work from PostgreSQL 12 on. */
+public final class ImportCatalog {
   /** The schemas of users. */
   static final String SCHEMAS =
-      "(SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|upm_import_|information_schema$)')";
+      "(SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|upm_import_|upm_upgrade_|information_schema$)')";
 
   /** The relations of users as {@code c}, without those of extensions. A condition may follow. */
-  static final String RELATIONS =
+  public static final String RELATIONS =
       " FROM pg_class c WHERE relnamespace IN "
           + SCHEMAS
           + " AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype = 'e') ";
 
   /** The condition for tables whose rows are replicated. */
-  static final String REPLICATED = "relkind = 'r' AND relpersistence = 'p'";
+  public static final String REPLICATED = "relkind = 'r' AND relpersistence = 'p'";
 
   /**
    * The condition for tables that a subscription can't truncate. It would have to truncate the
@@ -28,7 +28,7 @@ final class ImportCatalog {
       "c.oid IN (SELECT confrelid FROM pg_constraint JOIN pg_partitioned_table ON partrelid = conrelid)";
 
   /** The condition for all tables that clients can write to. */
-  static final String WRITABLE = "relkind IN ('r', 'p')";
+  public static final String WRITABLE = "relkind IN ('r', 'p')";
 
   /**
    * Changes with any DDL that the target would miss. A column's xmin also reveals {@code ALTER
@@ -79,18 +79,18 @@ final class ImportCatalog {
   private ImportCatalog() {}
 
   /** Returns the quoted and qualified names of the relations that meet a condition on {@code c}. */
-  static List<String> relations(SqlSession session, String condition) throws SQLException {
+  public static List<String> relations(SqlSession session, String condition) throws SQLException {
     return column(
         session,
         "SELECT c.oid::regclass::text" + RELATIONS + "AND " + condition + " ORDER BY c.oid");
   }
 
   /** Returns the first column of all rows. */
-  static List<String> column(SqlSession session, String query) throws SQLException {
+  public static List<String> column(SqlSession session, String query) throws SQLException {
     return session.rows(query).stream().map(row -> row.values().iterator().next()).toList();
   }
 
-  static boolean isTrue(SqlSession session, String condition) throws SQLException {
+  public static boolean isTrue(SqlSession session, String condition) throws SQLException {
     return session.value("SELECT " + condition).equals("t");
   }
 

@@ -8,7 +8,7 @@ import java.time.Duration;
  * Marks a position in the source's WAL, and waits for the target to pass it. It uses no table,
  * because the source's own publications could send that to subscribers that lack it.
  */
-final class ImportMarker {
+public final class ImportMarker {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private ImportMarker() {}
@@ -16,7 +16,7 @@ final class ImportMarker {
   /**
    * Returns whether the target gets all that the source has committed by now, within the timeout.
    */
-  static boolean awaitCatchUp(SqlSession source, SqlSession target, String name, Duration timeout)
+  public static boolean awaitCatchUp(SqlSession source, SqlSession target, String name, Duration timeout)
       throws SQLException {
     long deadline = System.nanoTime() + timeout.toNanos();
     if (ImportCatalog.isTrue(source, "to_regclass('%s.flush') IS NULL".formatted(name))) {

@@ -46,31 +46,10 @@ final class PostgresImportCheck {
           GROUP BY attname ORDER BY min(path || ARRAY[2147483647, attnum])) END
       """;
 
-  /** A deferrable primary key is not a replica identity. */
-  private static final String NO_REPLICA_IDENTITY =
-      """
-       AND relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisvalid AND indimmediate
-        AND (relreplident = 'd' AND indisprimary OR relreplident = 'i' AND indisreplident))
-      """;
-
   /** Amazon RDS grants replication through a role instead of the attribute. */
   private static final String MAY_REPLICATE =
       "EXISTS (SELECT FROM pg_roles WHERE rolname = current_user AND (rolsuper OR rolreplication)"
           + " OR rolname = 'rds_replication' AND pg_has_role(oid, 'USAGE'))";
-
-  /**
-   * The expressions that a subscription evaluates for each row, as far as they call functions of
-   * users.
-   */
-  private static final String EXPRESSIONS =
-      """
-      SELECT DISTINCT relation::regclass::text AS name, pg_get_expr(tree::pg_node_tree, relation) AS expression FROM (
-        SELECT d.tableoid, d.oid, adrelid, adbin FROM pg_attrdef d JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) WHERE attgenerated = 's'
-        UNION ALL SELECT tableoid, oid, conrelid, conbin FROM pg_constraint WHERE convalidated
-        UNION ALL SELECT 'pg_class'::regclass, indexrelid, indrelid, coalesce(indpred, indexprs) FROM pg_index) e(class, object, relation, tree)
-      WHERE tree IS NOT NULL AND relation <> 0 AND EXISTS (SELECT FROM pg_depend
-        WHERE refclassid = 'pg_proc'::regclass AND ((classid, objid) = (class, object) OR classid = 'pg_class'::regclass AND objid = relation))
-      """;
 
   private static final String OWNERS_MISSING_GRANTS =
       """
@@ -86,9 +65,6 @@ final class PostgresImportCheck {
   private static final String MISSING_SET_OPTIONS =
       "SELECT DISTINCT format('GRANT %%s TO %%I WITH SET TRUE', relowner::regrole, current_user) %s AND %s AND NOT pg_has_role(relowner, 'SET') ORDER BY 1"
           .formatted(ImportCatalog.RELATIONS, WRITABLE);
-
-  /** The SQL states for an undefined function or operator, table, and type. */
-  private static final List<String> UNDEFINED = List.of("42883", "42P01", "42704");
 
   private final PostgresImportServers servers;
   private final SqlSession source;
@@ -122,7 +98,7 @@ final class PostgresImportCheck {
     checkEventTriggers(targetMajor, parameters);
     // This check creates temporary functions, which fires the event triggers.
     if (findings.blockers().size() == earlierBlockers) {
-      checkReplicability();
+      new ReplicableTables(source, findings).checkRows();
     }
     checkImage();
     checkTargetDatabase();
@@ -191,10 +167,7 @@ final class PostgresImportCheck {
         relations(source, REPLICATED).isEmpty(),
         "Database %s has no tables on the source. Check its name."
             .formatted(servers.sourceDatabase()));
-    findings.blockFor(
-        relations(source, REPLICATED + NO_REPLICA_IDENTITY),
-        "These tables have no replica identity, so publishing them would make their UPDATE and DELETE statements fail on the source: %s."
-            + " Add a primary key, or run for each: ALTER TABLE … REPLICA IDENTITY FULL.");
+    new ReplicableTables(source, findings).checkIdentities();
     findings.blockFor(
         column(
             source,
@@ -248,49 +221,6 @@ final class PostgresImportCheck {
               .map(row -> row.getOrDefault("evtname", ""))
               .toList(),
           "Before PostgreSQL 17, these event triggers would run a user's function as the UnitSet's superuser: %s. Run for each: ALTER EVENT TRIGGER … ENABLE, without ALWAYS or REPLICA.");
-    }
-  }
-
-  /** Like a subscription, this session has no schema of users in its search_path. */
-  private void checkReplicability() throws SQLException {
-    var incomparable = new ArrayList<String>();
-    for (String table :
-        relations(
-            source,
-            REPLICATED
-                + " AND relreplident = 'f' AND NOT EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate)")) {
-      findUndefined(table, "EXPLAIN SELECT DISTINCT 1, * FROM ONLY " + table)
-          .ifPresent(error -> incomparable.add("%s (%s)".formatted(table, error)));
-    }
-    findings.blockFor(
-        incomparable,
-        "UPDATE and DELETE can't be replicated for these tables, because their rows can't be compared: %s. Add a primary key.");
-    var failing = new ArrayList<String>();
-    for (Map<String, String> row : source.rows(EXPRESSIONS)) {
-      findUndefined(
-              row.getOrDefault("name", ""),
-              "SELECT md5(ROW(%s)::text) FROM ONLY %s LIMIT 100"
-                  .formatted(row.get("expression"), row.get("name")))
-          .ifPresent(error -> failing.add("%s (%s)".formatted(row.get("name"), error)));
-    }
-    findings.blockFor(
-        failing,
-        "A generated column, constraint or index of these tables calls a function that needs a search_path: %s. Run for it: ALTER FUNCTION … SET search_path = public.");
-  }
-
-  /**
-   * Returns the error if a query needs an undefined object. Other checks report missing privileges.
-   */
-  private Optional<String> findUndefined(String table, String query) throws SQLException {
-    try {
-      OwnerQueries.attempt(source, table, query);
-      return Optional.empty();
-    } catch (SQLException e) {
-      if (!PostgresFailure.isServerError(e)) {
-        throw e;
-      }
-      return Optional.of(PostgresFailure.message(e))
-          .filter(_ -> UNDEFINED.contains(e.getSQLState()));
     }
   }
 

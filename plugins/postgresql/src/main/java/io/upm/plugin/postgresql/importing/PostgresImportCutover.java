@@ -28,7 +28,6 @@ record PostgresImportCutover(
 
   private static final Duration SMALL_LAG = Duration.ofSeconds(1);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(1);
-  private static final int SEQUENCES_PER_QUERY = 200;
 
   Duration run() throws SQLException {
     Duration maxPause = parameters.maxPause();
@@ -71,36 +70,14 @@ record PostgresImportCutover(
     }
   }
 
-  /** The restore has created the views in the order of their dependencies. */
   private void prepareTarget(SqlSession source, SqlSession target) throws SQLException {
-    var views = new ArrayList<>(ImportCatalog.relations(target, "relkind = 'm'"));
-    views.retainAll(ImportCatalog.relations(source, "relkind = 'm' AND relispopulated"));
     try (SqlSession session = servers.openTarget()) {
       // A view's rows may depend on the time zone and other settings that the database gives its
       // clients.
       session.run("RESET lc_monetary; RESET extra_float_digits; RESET row_security");
-      for (String view : views) {
-        session.run(refreshStatement(view));
-      }
+      DerivedData.refreshViews(source, session);
     }
     target.run("ANALYZE (SKIP_LOCKED)");
-  }
-
-  /**
-   * The settings last for this statement only, because the driver refuses some of them. Only
-   * REFRESH, which runs as the view's owner, may see the search path.
-   */
-  private static String refreshStatement(String view) {
-    return "DO "
-        + Quoted.literal(
-            """
-            BEGIN
-              PERFORM pg_catalog.set_config(split_part(s, '=', 1), substr(s, strpos(s, '=') + 1), true) FROM (SELECT 'search_path="$user", public' UNION ALL %s) settings(s)
-                WHERE s !~ '^(role|client_encoding|\\w+_timeout)=';
-              REFRESH MATERIALIZED VIEW %s;
-            END\
-            """
-                .formatted(ImportedSchema.DATABASE_SETTINGS, view));
   }
 
   private void applyLastChanges(SqlSession source, SqlSession target, WritePause pause)
@@ -112,18 +89,7 @@ record PostgresImportCutover(
     if (!ImportCatalog.hasFingerprint(source, state.fingerprint())) {
       throw PluginException.user(SCHEMA_CHANGED);
     }
-    List<String> sequences = ImportCatalog.relations(source, "relkind = 'S'");
-    for (int from = 0; from < sequences.size(); from += SEQUENCES_PER_QUERY) {
-      String query =
-          sequences.stream()
-              .skip(from)
-              .limit(SEQUENCES_PER_QUERY)
-              .map(sequence ->
-                  "SELECT format('SELECT setval(%%L, %%s, %%L)', %s, last_value, is_called) FROM %s"
-                      .formatted(Quoted.literal(sequence), sequence))
-              .collect(Collectors.joining(" UNION ALL "));
-      target.run(String.join("; ", ImportCatalog.column(source, query)));
-    }
+    DerivedData.copySequences(source, target);
   }
 
   /** The commit waits for synchronous standbys, and so for all that was applied before it. */

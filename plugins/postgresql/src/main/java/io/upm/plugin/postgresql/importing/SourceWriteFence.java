@@ -18,11 +18,6 @@ import java.util.List;
  * commit.
  */
 record SourceWriteFence(SqlSession source, String name) {
-  /** It is longer than deadlock_timeout, after which autovacuum gives way. */
-  private static final String LOCK_TIMEOUT = "SET LOCAL lock_timeout = '1500ms'; ";
-
-  private static final int LOCK_ATTEMPTS = 5;
-  private static final String LOCK_NOT_AVAILABLE = "55P03";
   private static final String READ_ONLY = "25006";
   private static final String REFUSE =
       "RAISE read_only_sql_transaction USING MESSAGE = 'This database is read-only, because upm import has moved it to another server.';";
@@ -46,7 +41,7 @@ record SourceWriteFence(SqlSession source, String name) {
       open();
     }
     for (String table : unguardedTables()) {
-      runWithLock(
+      TableLocks.runWithLock(
           source,
           table,
           ("CREATE TRIGGER %1$s BEFORE INSERT OR UPDATE OR DELETE OR TRUNCATE ON %2$s"
@@ -91,7 +86,7 @@ record SourceWriteFence(SqlSession source, String name) {
         ImportCatalog.column(
             source,
             "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'".formatted(name))) {
-      runWithLock(source, table, "DROP TRIGGER %s ON %s; COMMIT".formatted(name, table));
+      TableLocks.runWithLock(source, table, "DROP TRIGGER %s ON %s; COMMIT".formatted(name, table));
     }
   }
 
@@ -129,27 +124,5 @@ record SourceWriteFence(SqlSession source, String name) {
     source.run(
         "CREATE OR REPLACE FUNCTION %s.fence() RETURNS trigger LANGUAGE plpgsql AS %s"
             .formatted(name, Quoted.literal("BEGIN " + body + " END")));
-  }
-
-  /**
-   * Begins a transaction with statements that lock a table. Clients queue behind a waiting lock, so
-   * it waits only briefly, and lets them through before it tries again.
-   */
-  static void runWithLock(SqlSession source, String table, String statements) throws SQLException {
-    for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
-      try {
-        source.run("BEGIN; " + LOCK_TIMEOUT + statements);
-        return;
-      } catch (SQLException e) {
-        if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
-          throw e;
-        }
-        source.run("ROLLBACK");
-        source.pause(Duration.ofMillis(500));
-      }
-    }
-    throw PluginException.user(
-        "Table %s can't be locked on the source, because a long transaction uses it. Try again when that has ended."
-            .formatted(table));
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
  * 16 on, the server switches to each table's owner. In 15, the subscription gets a {@link
  * RestrictedRole} as its owner.
  */
-final class SubscriptionOwner {
+public final class SubscriptionOwner {
   /** Before 15.11, a database's connection limit also keeps out the workers of an ordinary role. */
   private static final String MUST_BE_SUPERUSER =
       "current_setting('server_version_num')::int < 150011";
@@ -54,6 +54,13 @@ final class SubscriptionOwner {
           + " AND NOT has_schema_privilege(relowner, relnamespace, 'USAGE') AND current_setting('server_version_num')::int >= 160000";
 
   private SubscriptionOwner() {}
+
+  /** Returns the objects whose code this server would run as the superuser in a subscription. */
+  public static List<String> findPrivilegedRowCode(SqlSession database) throws SQLException {
+    return ImportCatalog.isTrue(database, MUST_BE_SUPERUSER)
+        ? ImportCatalog.column(database, ROW_CODE)
+        : List.of();
+  }
 
   /** Finds the code in a database that the local server would have to run as the superuser. */
   static void checkRowCode(
@@ -106,7 +113,7 @@ final class SubscriptionOwner {
    * Returns sentences to append to a status, or nothing if the subscription can restart all
    * sequences.
    */
-  static String adviceOnFailure(SqlSession target, String name) throws SQLException {
+  public static String adviceOnFailure(SqlSession target, String name) throws SQLException {
     String lacksOwnership =
         " AND NOT pg_has_role((SELECT subowner FROM pg_subscription WHERE subname = '%s'), relowner, 'USAGE')"
             .formatted(name);
@@ -127,7 +134,7 @@ final class SubscriptionOwner {
   }
 
   /** Call it in the transaction that creates the subscription. */
-  static void restrict(SqlSession target, String name) throws SQLException {
+  public static void restrict(SqlSession target, String name) throws SQLException {
     if (!ImportCatalog.isTrue(target, IS_RESTRICTED)) {
       LoadSettings.apply(target, target.value("SELECT current_user"));
       return;

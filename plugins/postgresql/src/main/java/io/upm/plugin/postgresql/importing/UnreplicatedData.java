@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Finds the data of the source that neither the schema dump nor logical replication carries. */
-record UnreplicatedData(SqlSession source) {
+public record UnreplicatedData(SqlSession source) {
   private static final String USE_DUMP = "A dump keeps them, but needs the writers stopped.";
 
   /** An extension's condition selects the rows that users have added, as for pg_dump. */
@@ -30,7 +30,7 @@ record UnreplicatedData(SqlSession source) {
       """;
 
   /** Call it outside of a transaction. */
-  List<OmittedData> find() throws SQLException {
+  public List<OmittedData> find() throws SQLException {
     var found = new ArrayList<OmittedData>();
     String largeObjects = source.value("SELECT count(*) FROM pg_largeobject_metadata");
     if (!largeObjects.equals("0")) {

@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * Old rows may violate a constraint that is NOT VALID, so the target gets those only at the
  * cutover.
  */
-final class UnvalidatedConstraints {
+public final class UnvalidatedConstraints {
   private static final String SAVE =
       """
       CREATE TABLE %s.constraints AS
@@ -39,11 +39,23 @@ final class UnvalidatedConstraints {
 
   private UnvalidatedConstraints() {}
 
-  static void remove(SqlSession target, String name) throws SQLException {
+  public static void remove(SqlSession target, String name) throws SQLException {
     target.run(SAVE.formatted(name));
     target.run(ADD_AS_OWNER.formatted(name));
     target.run(forEach("removal", name));
     rehearseRestore(target, name);
+  }
+
+  /** Whether the constraints are saved in that schema, and missing from their tables. */
+  public static boolean areRemoved(SqlSession target, String name) throws SQLException {
+    return ImportCatalog.isTrue(target, "to_regclass('%s.constraints') IS NOT NULL".formatted(name));
+  }
+
+  /** Adds them again, and forgets them. */
+  public static void restore(SqlSession target, String name) throws SQLException {
+    target.run(
+        "BEGIN; %s; DROP TABLE %s.constraints; DROP FUNCTION %2$s.run; COMMIT"
+            .formatted(restoreStatement(name), name));
   }
 
   /** In the cutover, a failure would leave the source read-only. */

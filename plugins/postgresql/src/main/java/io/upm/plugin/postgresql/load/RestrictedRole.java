@@ -86,7 +86,11 @@ public record RestrictedRole(SqlSession session, String schema) {
    * only loses its login.
    */
   public static void dropAll(SqlSession session, String schemaPattern) throws SQLException {
-    session.run(
+    session.run(dropAllStatement(schemaPattern));
+  }
+
+  static String dropAllStatement(String schemaPattern) {
+    return
         """
         DO $$DECLARE one name; BEGIN FOR one IN SELECT rolname FROM pg_roles WHERE rolname ~ '^%s$' LOOP
           PERFORM pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = one;
@@ -97,6 +101,6 @@ public record RestrictedRole(SqlSession session, String schema) {
           END;
         END LOOP; END$$
         """
-            .formatted(PREFIX + schemaPattern));
+            .formatted(PREFIX + schemaPattern);
   }
 }

@@ -124,6 +124,15 @@ public final class PrepareUpgrade implements AgentAction<PrepareUpgrade.Paramete
         to.equals(from)
             ? "a change of spec.image can now be rolled out" + rebuilt
             : "spec.version can now be changed to %s%s".formatted(to, rebuilt),
-        Map.of("version", to.toString(), "sortedIndexes", Integer.toString(indexes.size())));
+        Map.of(
+            "version",
+            to.toString(),
+            "sortedIndexes",
+            Integer.toString(indexes.size()),
+            UpgradeActions.REBUILDS,
+            indexes.isEmpty()
+                ? "No index has to be rebuilt."
+                : "These indexes are rebuilt if the new image sorts text differently: %s."
+                    .formatted(UpgradeChecks.abbreviate(indexes))));
   }
 }

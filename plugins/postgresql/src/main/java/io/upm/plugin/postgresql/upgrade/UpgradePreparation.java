@@ -217,7 +217,7 @@ public record UpgradePreparation(Instance instance) {
   }
 
   /** Deletes the info file first, so that a partly deleted preparation never looks complete. */
-  void discard() throws IOException {
+  public void discard() throws IOException {
     Files.deleteIfExists(folder().resolve(INFO_FILE));
     Directories.delete(folder());
   }

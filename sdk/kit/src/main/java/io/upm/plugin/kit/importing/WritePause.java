@@ -9,10 +9,17 @@ import java.time.Duration;
 public final class WritePause {
   private final long start = System.nanoTime();
   private final Duration limit;
+  private final String remedy;
 
   /** Starts the measurement. */
   public WritePause(Duration limit) {
+    this(limit, "Try again, or raise --max-pause.");
+  }
+
+  /** Starts the measurement, with the sentence that ends the message of a timeout. */
+  public WritePause(Duration limit, String remedy) {
     this.limit = limit;
+    this.remedy = remedy;
   }
 
   /** Returns the time since the start. */
@@ -37,7 +44,7 @@ public final class WritePause {
   /** Returns the exception for a wait that has reached the limit. */
   public PluginException exceeded(String awaited) {
     return PluginException.user(
-        "UPM gave up waiting for %s, because writes may pause for only %d s. Try again, or raise --max-pause."
-            .formatted(awaited, limit.toSeconds()));
+        "UPM gave up waiting for %s, because writes may pause for only %d s. %s"
+            .formatted(awaited, limit.toSeconds(), remedy));
   }
 }

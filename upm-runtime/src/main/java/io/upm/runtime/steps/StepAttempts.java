@@ -1,5 +1,6 @@
-package io.upm.runtime.recovery;
+package io.upm.runtime.steps;
 
+import java.util.Objects;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -7,8 +8,6 @@ import io.upm.api.UnitStatus;
 import io.upm.operations.operation.ActionCall;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.records.time.ExponentialBackoff;
-import io.upm.runtime.recovery.RecoveryDecision.Verb;
-import io.upm.runtime.recovery.RecoveryDecision.Write;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,10 +16,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides about the attempts of one step of a Recovery. Each attempt is a numbered GrpcCall of its
+ * Decides about the attempts of one step. Each attempt is a numbered GrpcCall of its
  * own, because the next one may have to run on a new primary. Has no side effects.
  */
-record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) {
+public record StepAttempts(StepCalls calls, String step, int maxAttempts) {
   /** A failover or a Pod's start passes through states that look like problems, and are none. */
   private static final Duration LASTING_WAIT = Duration.ofSeconds(30);
 
@@ -32,26 +31,26 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
       new ExponentialBackoff(Duration.ofSeconds(2), Duration.ofSeconds(64));
 
   /** The state of the step. */
-  sealed interface State {}
+  public sealed interface State {}
 
   /**
    * The step is not finished.
    *
    * @param detail its progress or what it waits for; may be empty
    */
-  record Running(String detail, List<Write> writes) implements State {}
+  public record Running(String detail, List<Write> writes) implements State {}
 
-  record Done(Map<String, String> values) implements State {}
+  public record Done(Map<String, String> values, String message) implements State {}
 
   /** The step was refused, or its last attempt has failed. */
-  record GivenUp(String cause) implements State {}
+  public record GivenUp(String cause) implements State {}
 
   /**
    * Returns the state, with the writes that start the next attempt if one is due.
    *
    * @param desired the call for the unit that should run the step now; empty while none can
    */
-  State decide(Optional<GrpcCallSpec> desired) {
+  public State decide(Optional<GrpcCallSpec> desired) {
     int attempt =
         IntStream.rangeClosed(1, maxAttempts)
             .filter(number -> find(number).isPresent())
@@ -74,29 +73,31 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
     boolean hasMoved =
         desired.filter(next -> !next.targetUnit().equals(last.getSpec().targetUnit())).isPresent();
     return hasMoved
-        ? new Running("the primary has changed", List.of(new Write(Verb.CANCEL, last)))
-        : new Running(progressOf(last, observed.now()), List.of());
+        ? new Running("the primary has changed", List.of(new Write(Write.Verb.CANCEL, last)))
+        : new Running(progressOf(last, calls.now()), List.of());
   }
 
   private State afterAttempt(int attempt, GrpcCallStatus status, Optional<GrpcCallSpec> desired) {
     if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
       return RecoveryCodec.decodeRefusal(status.values())
           .<State>map(GivenUp::new)
-          .orElseGet(() -> new Done(status.values()));
+          .orElseGet(() -> new Done(status.values(), Objects.requireNonNullElse(status.message(), "")));
     }
     if (status.conditions().stream()
         .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {
-      return new GivenUp("The set's version of its plugin can't recover a table or a database.");
+      return new GivenUp("The set's version of its plugin lacks the action for this step.");
     }
     if (attempt == maxAttempts) {
       return new GivenUp(
-          "The last of %d attempts has failed: %s".formatted(attempt, status.message()));
+          attempt == 1
+              ? String.valueOf(status.message())
+              : "The last of %d attempts has failed: %s".formatted(attempt, status.message()));
     }
     boolean isDue =
         status.completionTime() == null
             || !Instant.parse(status.completionTime())
                 .plus(PAUSES.delayAfter(attempt))
-                .isAfter(observed.now());
+                .isAfter(calls.now());
     if (isDue) {
       return start(attempt + 1, desired);
     }
@@ -108,33 +109,32 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
   }
 
   private State start(int attempt, Optional<GrpcCallSpec> desired) {
-    var objects = new RecoveryObjects(observed.recovery());
     return desired
         .map(spec ->
             new Running(
                 "",
                 List.of(
-                    new Write(Verb.CREATE, objects.call(objects.callName(step, attempt), spec)))))
+                    new Write(Write.Verb.CREATE, calls.build(calls.name(step, attempt), spec)))))
         .orElseGet(() ->
             new Running(
                 "waiting for a ready primary; upm status %s says why there is none"
-                    .formatted(observed.recovery().getSpec().unitSet()),
+                    .formatted(calls.unitSet()),
                 List.of()));
   }
 
-  boolean hasStarted() {
+  public boolean hasStarted() {
     return IntStream.rangeClosed(1, maxAttempts).anyMatch(attempt -> find(attempt).isPresent());
   }
 
   private Optional<GrpcCall> find(int attempt) {
-    String name = new RecoveryObjects(observed.recovery()).callName(step, attempt);
-    return observed.calls().stream()
+    String name = calls.name(step, attempt);
+    return calls.existing().stream()
         .filter(call -> call.getMetadata().getName().equals(name))
         .findFirst();
   }
 
   /** Returns a call's progress or a wait that has lasted, and otherwise nothing. */
-  static String progressOf(GrpcCall call, Instant now) {
+  public static String progressOf(GrpcCall call, Instant now) {
     GrpcCallStatus status = call.getStatus();
     if (status == null) {
       return "";
@@ -146,7 +146,7 @@ record StepAttempts(RecoveryObservation observed, String step, int maxAttempts) 
     return status.progress() == null ? "" : message;
   }
 
-  static boolean hasLasted(UnitStatus.WaitingFor wait, Instant now) {
+  public static boolean hasLasted(UnitStatus.WaitingFor wait, Instant now) {
     return Instant.parse(wait.since()).plus(LASTING_WAIT).isBefore(now);
   }
 }

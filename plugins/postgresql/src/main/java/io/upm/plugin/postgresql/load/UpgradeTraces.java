@@ -1,0 +1,93 @@
+package io.upm.plugin.postgresql.load;
+
+import java.util.List;
+import io.upm.plugin.postgresql.client.PostgresSession;
+import java.util.stream.Stream;
+/**
+ * What an online upgrade keeps in a server, and the statements that remove it. A restore runs them
+ * too, because a backup may have been taken of a fenced server.
+ *
+ * <p>The state consists of settings of the databases. They are in a shared catalog, so one
+ * transaction changes all databases, and they survive a failover and pg_upgrade.
+ */
+public final class UpgradeTraces {
+  /** Begins the name of each schema, publication, slot, subscription and trigger. */
+  public static final String PREFIX = "upm_upgrade_";
+
+  /** The highest epoch that has changed the server's role. The maintenance database has it. */
+  public static final String EPOCH = "upm.epoch";
+
+  /** When the database was fenced, in seconds since 1970. */
+  public static final String FENCED = "upm.fenced";
+
+  /** The connection limit and the read-only default that the fence has replaced. */
+  public static final String SAVED = "upm.saved";
+
+  /** What the database's subscription continues. */
+  public static final String LINK = "upm.link";
+
+  /** Selects a row if the server takes part in an upgrade. */
+  public static final String FIND =
+      "SELECT 1 FROM pg_catalog.pg_database d WHERE %s IS NOT NULL".formatted(setting(EPOCH));
+
+  /** Returns each fenced database to its own read-only default. */
+  public static final String RESTORE_READ_ONLY_DEFAULT =
+      PostgresSession.executeEach(
+          ("SELECT format('ALTER DATABASE %%I SET default_transaction_read_only = %%s', datname, split_part(%1$s, ' ', 2))"
+                  + " FROM pg_database d WHERE %1$s IS NOT NULL")
+              .formatted(setting(SAVED)));
+
+  /** Removes the fence from all databases. */
+  public static final List<String> UNFENCE =
+      List.of(
+          RESTORE_READ_ONLY_DEFAULT,
+          PostgresSession.executeEach(
+              ("SELECT format('ALTER DATABASE %%1$I CONNECTION LIMIT %%2$s; ALTER DATABASE %%1$I RESET %2$s; ALTER DATABASE %%1$I RESET %3$s',"
+                      + " datname, split_part(%1$s, ' ', 1)::int) FROM pg_database d WHERE %1$s IS NOT NULL")
+                  .formatted(setting(SAVED), SAVED, FENCED)));
+
+  /** Drops the current database's subscription and its role. The publisher keeps its slot. */
+  public static final List<String> UNSUBSCRIBE =
+      List.of(
+          PostgresSession.executeEach(
+              ("SELECT format('ALTER SUBSCRIPTION %%1$I DISABLE; ALTER SUBSCRIPTION %%1$I SET (slot_name = NONE); DROP SUBSCRIPTION %%1$I', subname)"
+                      + " FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database() AND subname ~ '^%s'")
+                  .formatted(PREFIX)),
+          PostgresSession.executeEach(
+              "SELECT format('DROP FUNCTION %%s CASCADE', oid::regprocedure) FROM pg_proc WHERE proname = 'guard' AND pronamespace::regnamespace::text ~ '^%s'"
+                  .formatted(PREFIX)));
+
+  /** Drops the current database's publication and schema, and with that all triggers. */
+  public static final String DROP_OBJECTS =
+      PostgresSession.executeEach(
+          ("SELECT format('DROP PUBLICATION %%I', pubname) FROM pg_publication WHERE pubname ~ '^%1$s'"
+                  + " UNION ALL SELECT format('DROP SCHEMA %%I CASCADE', nspname) FROM pg_namespace WHERE nspname ~ '^%1$s'")
+              .formatted(PREFIX));
+
+  /** Run it last, because the epoch shows that something may be left. */
+  public static final String FORGET =
+      PostgresSession.executeEach(
+          "SELECT format('ALTER DATABASE %%1$I RESET %s; ALTER DATABASE %%1$I RESET %s', datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
+              .formatted(LINK, EPOCH));
+
+  private UpgradeTraces() {}
+
+  /** Returns an expression for a setting of the database {@code d}, which is null without it. */
+  public static String setting(String name) {
+    return ("(SELECT substr(s, strpos(s, '=') + 1) FROM pg_catalog.pg_db_role_setting, unnest(setconfig) s"
+            + " WHERE setrole = 0 AND setdatabase = d.oid AND starts_with(s, '%s='))")
+        .formatted(name);
+  }
+
+  /** Returns all statements for one database of a restored server, each on one line. */
+  public static List<String> removalFromRestoredDatabase() {
+    return Stream.of(
+            List.of("SET role = none", "SET default_transaction_read_only = off"),
+            UNFENCE,
+            UNSUBSCRIBE,
+            List.of(RestrictedRole.dropAllStatement(PREFIX + ".*"), DROP_OBJECTS, FORGET))
+        .flatMap(List::stream)
+        .map(statement -> statement.replace('\n', ' '))
+        .toList();
+  }
+}

@@ -1,0 +1,33 @@
+package io.upm.runtime.steps;
+
+import java.util.function.Function;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import java.time.Instant;
+import java.util.List;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+/**
+ * The GrpcCalls of one object's steps.
+ *
+ * @param prefix begins their names, so that each is found again after a crash
+ * @param metadata gives a name its namespace, labels and owner
+ * @param unitSet the set that runs them
+ */
+public record StepCalls(
+    String prefix,
+    Function<String, ObjectMeta> metadata,
+    List<GrpcCall> existing,
+    String unitSet,
+    Instant now) {
+
+  String name(String step, int attempt) {
+    return "%s-%s-%d".formatted(prefix, step, attempt);
+  }
+
+  GrpcCall build(String name, GrpcCallSpec spec) {
+    var call = new GrpcCall();
+    call.setMetadata(metadata.apply(name));
+    call.setSpec(spec);
+    return call;
+  }
+}

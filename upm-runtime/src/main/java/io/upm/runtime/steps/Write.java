@@ -1,0 +1,50 @@
+package io.upm.runtime.steps;
+
+import io.upm.runtime.kube.Applier;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Optional;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.Set;
+/** An idempotent write that a decision asks for. */
+public record Write(Verb verb, HasMetadata object) {
+  /** HTTP status codes that a retry will not change. */
+  private static final Set<Integer> PERMANENT_ERRORS = Set.of(400, 403, 422);
+
+  /** What is done to an object. Only a GrpcCall can be cancelled. */
+  public enum Verb {
+    CREATE,
+    UPDATE,
+    CANCEL,
+    DELETE
+  }
+
+  public String describe() {
+    return object.getKind() + " " + object.getMetadata().getName();
+  }
+
+  /** Returns the cause if the API server refuses it permanently. */
+  public Optional<String> send(KubernetesClient client, Applier applier) {
+    try {
+      switch (verb) {
+        case CREATE -> applier.create(object);
+        case UPDATE -> applier.find(object).ifPresent(live -> applier.apply(object, live));
+        case CANCEL ->
+            client
+                .resource(object)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
+        case DELETE -> client.resource(object).delete();
+      }
+      return Optional.empty();
+    } catch (KubernetesClientException e) {
+      if (!PERMANENT_ERRORS.contains(e.getCode())) {
+        throw e;
+      }
+      return Optional.of(
+          "%s is refused: %s"
+              .formatted(describe(), e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
+    }
+  }
+}
