@@ -290,6 +290,32 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aRestoreToATakenNameAdvisesNoCommand() {
+    assertThat(owner.post(SHOP + "/restores", Map.of("name", "sessions", "from", "orders")).text())
+        .contains("another name")
+        .doesNotContain("upm restore");
+  }
+
+  @Test
+  void omitsTheEndedActionsOfADeletedNamesake() {
+    String status = "shop/units/orders-0/status";
+    JsonNode claims = stored("shop/units/orders-0").at("/status/persistentVolumeClaim");
+    String volume =
+        "{'status':{'persistentVolumeClaim':[{'name':'orders-0-data','creationTime':'%s-01-01T00:00:00Z'}]}}";
+    try {
+      patch(status, volume.formatted(2020));
+      assertThat(viewer.get(ORDERS + "/operations").ok().findValuesAsText("phase"))
+          .contains("Failed", "Running");
+
+      patch(status, volume.formatted(2099));
+      assertThat(viewer.get(ORDERS + "/operations").ok().findValuesAsText("phase"))
+          .containsOnly("Running");
+    } finally {
+      patch(status, "{'status':{'persistentVolumeClaim':%s}}".formatted(claims));
+    }
+  }
+
+  @Test
   void keepsTheBackupsOfADeletedNamesakeApart() {
     String status = "shop/units/orders-0/status";
     JsonNode claims = stored("shop/units/orders-0").at("/status/persistentVolumeClaim");
@@ -311,7 +337,8 @@ abstract class DataApiCases extends OnRecordedHub {
 
       String restores = SHOP + "/restores?dryRun=true";
       assertThat(owner.post(restores, Map.of("name", "copy", "from", "orders")).toString())
-          .contains("2 databases have had the name shop/orders", "has no backup yet");
+          .contains("2 databases have had the name shop/orders", "has no backup yet")
+          .doesNotContain("--backup", "--until");
       assertThat(
               owner
                   .post(
@@ -559,13 +586,35 @@ abstract class DataApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aReviewSaysThatAMissingRoleWillBeCreated() {
+    String users = ORDERS + "/database-users";
+    String request =
+        json("{'name':'jon','options':{'roles':'shop, reportng','connectionLimit':'5'}}");
+    String change = json("{'grants':[],'options':{'roles':'reportng,staf'}}");
+
+    assertThat(developer.post(users, request).ok().path("warnings"))
+        .singleElement()
+        .asString()
+        .contains("The option roles names reportng", "will be created");
+    assertThat(developer.patch(users + "/orders-jon?dryRun=true", change).ok().path("warnings"))
+        .singleElement()
+        .asString()
+        .contains("The option roles names staf");
+  }
+
+  @Test
   void aNewNameSaysWhoAlreadyRefersToIt() {
     String users = ORDERS + "/database-users";
     developer
         .post(users, Map.of("name", "jon", "options", Map.of("roles", "staff, reportng")))
         .ok();
 
-    assertThat(developer.post(users + "?dryRun=true", Map.of("name", "reportng")).text())
+    assertThat(
+            developer
+                .post(users + "?dryRun=true", Map.of("name", "reportng"))
+                .ok()
+                .path("warnings")
+                .toString())
         .contains("The option roles of the user jon names reportng");
     assertThat(developer.post(users + "?dryRun=true", Map.of("name", "report")).text())
         .doesNotContain("jon");
