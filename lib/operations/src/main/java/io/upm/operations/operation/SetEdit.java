@@ -168,6 +168,11 @@ public final class SetEdit {
     spellings.forEach(spec.withObjectProperty("parameters")::putNull);
   }
 
+  /** Whether the spec has the parameter, in any spelling. */
+  public boolean hasParameter(String name) {
+    return !spellings(name).isEmpty();
+  }
+
   private List<String> spellings(String name) {
     return set.getSpec().parameters().keySet().stream()
         .filter(other -> parameterKey(other).equals(parameterKey(name)))
