@@ -48,6 +48,16 @@ class UpmCliTest {
         "upgrade x --version 2 --kubeconfig /nowhere | --kubeconfig: file /nowhere doesn't exist",
         "set x --version=2 | Unknown option: '--version=2'",
         "set x             | nothing to change",
+        "upgrade x --to 2 --dry-run | --dry-run needs -A, -l or --type",
+        "backup x --dry-run | --dry-run needs -A, -l or --type",
+        "upgrade x -A --to 2 | give either the name",
+        "set x -A a=1      | give either the name",
+        "upgrade -A --to 2 --offline | --offline works only for one set",
+        "upgrade -A        | a selector needs --to",
+        "upgrade -A --to 2 --waves 1,5 | the last entry must be 100%",
+        "restart -A --wait=false | can't be used with --wait=false",
+        "restart -A --parallel 0 | --parallel: must be 1 or more",
+        "restart -A --unless-restarted-since today | is not a past time",
         "set x --memory 4  | '4' is not a valid size: without a unit it is a number of bytes; write 4Gi",
         "connect x --uri -c y | --uri and --port open no shell",
         "create toy X --plugins /nowhere | lower-case letters, digits and dashes",
@@ -75,6 +85,8 @@ class UpmCliTest {
   void anEmptyNameIsReportedInOneMessage() {
     assertThat(execute("delete", "", "--yes")).isEqualTo(2);
     assertThat(err.toString()).startsWith("upm: NAME must not be empty");
+    assertThat(execute("backup", "")).isEqualTo(2);
+    assertThat(err.toString()).contains("upm: SET must not be empty");
   }
 
   @Test

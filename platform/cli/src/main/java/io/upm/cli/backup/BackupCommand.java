@@ -4,27 +4,26 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
-import io.upm.api.BackupStatus;
 import io.upm.api.Names;
-import io.upm.api.TrialStatus;
 import io.upm.api.UnitSet;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.support.BaseCommand;
-import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.FleetOptions;
 import io.upm.cli.support.PlanRunner;
+import io.upm.cli.support.SetSelector;
 import io.upm.cli.support.WaitOptions;
-import io.upm.operations.SizeText;
 import io.upm.operations.ViewException;
-import io.upm.operations.operation.GrowingPause;
-import io.upm.operations.operation.Poller;
 import io.upm.operations.planner.BackupPlanner;
+import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.planner.OperationPlan;
+import java.io.PrintWriter;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,7 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Backs up a UnitSet now. If the set has spec.backup, the backup is like its scheduled ones, and expires with them."
+      "Backs up a UnitSet now. If the set has spec.backup, the backup is like its scheduled ones, and expires with them.",
+      "With -A, -l or --type, it backs up each selected set. A failure holds back no other set, and --timeout applies to each."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -44,15 +44,24 @@ import picocli.CommandLine.Parameters;
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER
     },
-    footer = {"  upm backup demo", "  upm backup demo --name before-upgrade --keep --verify"})
+    footer = {
+      "  upm backup demo",
+      "  upm backup demo --name before-upgrade --keep --verify",
+      "  upm backup -A -l tier=prod"
+    })
 public final class BackupCommand extends BaseCommand {
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final LocalPlugins plugins = new LocalPlugins();
+  @Mixin private final SetSelector selector = new SetSelector();
+  @Mixin private final FleetOptions fleet = new FleetOptions();
 
-  @Parameters(paramLabel = "SET", description = "Name of the UnitSet.")
-  private String setName;
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "SET",
+      description = "Name of the UnitSet." + SetSelector.INSTEAD_OF_NAME)
+  private @Nullable String setName;
 
   @Option(names = "--store", paramLabel = "NAME", description = StoreOptions.DESCRIPTION)
   private @Nullable String store;
@@ -85,84 +94,51 @@ public final class BackupCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (selector.selectsMany()) {
+      selector.requireNoName(setName, List.of("--name"));
+      try (KubernetesClient client = connection.open()) {
+        return new FleetBackup(client, spec, waiting, verify)
+            .run(selector.select(client, connection), fleet, set -> plan(client, set));
+      }
+    }
+    String reference = selector.requireName(setName, FleetOptions.NAMES);
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
       var runner = new PlanRunner(client, namespace, spec);
       UnitSet set =
-          StoreOptions.liveSet(client, namespace, setName)
-              .orElseThrow(() -> ViewException.notFound("UnitSet", setName, namespace));
-      String owner = set.getMetadata().getName();
-      String type = set.getSpec().type();
-      var planner =
-          new BackupPlanner(
-              set,
-              runner.cluster().find(BackupSchedule.class, Names.backupSchedule(owner)),
-              () ->
-                  plugins
-                      .describe(client, type, set.getSpec().pluginVersion())
-                      .orElseThrow(() -> plugins.notFound(type)));
-      var request =
-          new BackupPlanner.Request(
-              Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now())),
-              StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName(),
-              Optional.ofNullable(action),
-              new JsonMapper().valueToTree(parameters),
-              keep,
-              verify);
-      Backup backup = runner.create(planner.plan(request), Backup.class);
-      runner.print("created Backup " + backup.getMetadata().getName());
+          StoreOptions.liveSet(client, namespace, reference)
+              .orElseThrow(() -> ViewException.notFound("UnitSet", reference, namespace));
+      String backup = runner.create(plan(client, set), Backup.class).getMetadata().getName();
+      runner.print("created Backup " + backup);
       if (waiting.waits()) {
-        await(runner, request.name());
+        PrintWriter err = spec.commandLine().getErr();
+        new BackupWait(runner, backup, verify)
+            .await(waiting.timeout(), err, err::println, runner::print);
       }
       return ExitCodes.OK;
     }
   }
 
-  private void await(PlanRunner runner, String backup) throws InterruptedException {
-    Supplier<CliException> deleted =
-        () -> new CliException(ExitCodes.FAILURE, "Backup %s was deleted".formatted(backup));
-    BackupStatus status =
-        runner
-            .await(
-                new GrowingPause(),
-                waiting.timeout(),
-                "kubectl get backup.upm.syntropycloud.io " + backup,
-                () -> progress(runner.cluster().find(Backup.class, backup).orElseThrow(deleted)))
-            .getStatus();
-    if (status.phase() != BackupStatus.Phase.SUCCEEDED) {
-      throw new CliException(ExitCodes.FAILURE, "the backup failed: " + status.message());
-    }
-    // The message names what the backup lacks or may change.
-    spec.commandLine().getErr().println(status.message());
-    runner.print(
-        "stored %s in %s"
-            .formatted(
-                SizeText.format(Objects.requireNonNullElse(status.storedBytes(), 0L)),
-                status.location()));
-    TrialStatus trial = status.trial();
-    if (trial != null && !Boolean.TRUE.equals(trial.passed())) {
-      throw new CliException(ExitCodes.FAILURE, "the test restore failed: " + trial.message());
-    }
-    if (trial != null) {
-      runner.print(String.valueOf(trial.message()));
-    }
-  }
-
-  private Poller.Result<Backup> progress(Backup backup) {
-    BackupStatus status = backup.getStatus();
-    if (status == null) {
-      return new Poller.Result<>(backup, false, "starting");
-    }
-    if (!status.finished()) {
-      return new Poller.Result<>(
-          backup, false, RestoreWait.progressText(status.message(), status.progress()));
-    }
-    TrialStatus trial = status.trial();
-    boolean done =
-        !verify
-            || status.phase() != BackupStatus.Phase.SUCCEEDED
-            || (trial != null && trial.ended());
-    return new Poller.Result<>(
-        backup, done, done || trial == null ? "" : "test restore: " + trial.message());
+  private OperationPlan plan(KubernetesClient client, UnitSet set) {
+    String namespace = set.getMetadata().getNamespace();
+    String owner = set.getMetadata().getName();
+    String type = set.getSpec().type();
+    var planner =
+        new BackupPlanner(
+            set,
+            new NamespaceReader(client, namespace)
+                .find(BackupSchedule.class, Names.backupSchedule(owner)),
+            () ->
+                plugins
+                    .describe(client, type, set.getSpec().pluginVersion())
+                    .orElseThrow(() -> plugins.notFound(type)));
+    return planner.plan(
+        new BackupPlanner.Request(
+            Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now())),
+            StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName(),
+            Optional.ofNullable(action),
+            new JsonMapper().valueToTree(parameters),
+            keep,
+            verify));
   }
 }

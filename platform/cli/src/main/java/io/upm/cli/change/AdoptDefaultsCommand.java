@@ -1,6 +1,5 @@
 package io.upm.cli.change;
 
-import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.DefaultsAdoption;
@@ -12,6 +11,7 @@ import io.upm.cli.support.Confirmation;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Printable;
+import io.upm.cli.support.SetSelector;
 import io.upm.cli.support.WaitOptions;
 import io.upm.operations.ViewException;
 import io.upm.operations.advice.PendingDefaults;
@@ -55,12 +55,13 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin private final Confirmation confirmation = new Confirmation();
+  @Mixin private final SetSelector selector = new SetSelector();
 
   @Parameters(
       index = "0",
       arity = "0..1",
       paramLabel = "NAME",
-      description = "Name of the UnitSet. Omit it with -A or -l.")
+      description = "Name of the UnitSet." + SetSelector.INSTEAD_OF_NAME)
   private @Nullable String first;
 
   @Parameters(
@@ -68,17 +69,6 @@ public final class AdoptDefaultsCommand extends BaseCommand {
       paramLabel = "DEFAULT",
       description = "The defaults to adopt. Default: all that upm status lists.")
   private List<String> others = List.of();
-
-  @Option(
-      names = {"-A", "--all-namespaces"},
-      description = "Selects the UnitSets of all namespaces.")
-  private boolean allNamespaces;
-
-  @Option(
-      names = {"-l", "--selector"},
-      paramLabel = "SELECTOR",
-      description = "Selects the UnitSets with these labels, as in kubectl.")
-  private @Nullable String selector;
 
   @Option(names = "--dry-run", description = "Shows the plan, and changes nothing.")
   private boolean dryRun;
@@ -128,7 +118,7 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   }
 
   private boolean selectsMany() {
-    return allNamespaces || selector != null;
+    return selector.selectsMany();
   }
 
   private DefaultsPlanner named(KubernetesClient client) {
@@ -137,22 +127,12 @@ public final class AdoptDefaultsCommand extends BaseCommand {
   }
 
   private List<DefaultsPlanner> select(KubernetesClient client) {
-    var sets = client.resources(UnitSet.class);
-    List<UnitSet> found =
-        (allNamespaces ? sets.inAnyNamespace() : sets.inNamespace(connection.namespace(client)))
-            .list(new ListOptionsBuilder().withLabelSelector(selector).build())
-            .getItems();
-    List<DefaultsPlanner> databases =
-        found.stream()
-            .filter(set -> set.getSpec() != null && SetEdit.databaseOf(set).isEmpty())
-            .map(set ->
-                DefaultsPlanner.of(
-                    new NamespaceReader(client, set.getMetadata().getNamespace()), set))
-            .toList();
-    if (databases.isEmpty() && selector != null) {
-      throw new CliException(ExitCodes.NOT_FOUND, "no UnitSet matches the selector " + selector);
-    }
-    return databases;
+    // A proxy adopts its defaults with its database.
+    return selector.list(client, connection).stream()
+        .filter(set -> SetEdit.databaseOf(set).isEmpty())
+        .map(set ->
+            DefaultsPlanner.of(new NamespaceReader(client, set.getMetadata().getNamespace()), set))
+        .toList();
   }
 
   private List<DatabaseAdoption> adoptions(KubernetesClient client, List<DefaultsPlanner> all) {

@@ -7,7 +7,9 @@ import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.Quantities;
 import io.upm.cli.support.RefusalOverride;
+import io.upm.cli.support.SetSelector;
 import io.upm.cli.support.WaitOptions;
+import io.upm.operations.fleet.FleetEdit;
 import io.upm.operations.operation.SetEdit;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "set",
     description = {
-      "Changes parameters, resources, the storage size or the image of a UnitSet, and waits until that is in effect. It says so if a parameter needs a restart."
+      "Changes parameters, resources, the storage size or the image of a UnitSet, and waits until that is in effect. It says so if a parameter needs a restart.",
+      WaveOptions.HELP + " To resume, repeat the command."
     },
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
@@ -41,7 +44,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "  upm set demo max_connections=500",
       "  upm set demo --unset max_connections",
-      "  upm set demo --memory 4Gi --cpu 2 --storage-size 50Gi"
+      "  upm set demo --memory 4Gi --cpu 2 --storage-size 50Gi",
+      "  upm set -A -l tier=test --type my-engine max_connections=500"
     })
 public final class SetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -49,6 +53,8 @@ public final class SetCommand implements Callable<Integer> {
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin final RefusalOverride override = new RefusalOverride();
+  @Mixin private final SetSelector selector = new SetSelector();
+  @Mixin private final WaveOptions waves = new WaveOptions();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(
@@ -58,8 +64,12 @@ public final class SetCommand implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // picocli prints the help
   private boolean help;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  private String name;
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the UnitSet." + SetSelector.INSTEAD_OF_NAME)
+  private @Nullable String name;
 
   @Parameters(
       index = "1..*",
@@ -116,7 +126,32 @@ public final class SetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (selector.selectsMany()) {
+      return changeFleet();
+    }
+    String set = selector.requireName(name, WaveOptions.NAMES);
     Map<String, String> parameters = Assignments.flat(assignments);
+    requireChange(parameters);
+    try (KubernetesClient client = connection.open()) {
+      return new SetChange(client, connection.namespace(client), spec.commandLine(), waiting)
+          .apply(set, edit -> edit(edit, unset, parameters), "changing " + set);
+    }
+  }
+
+  /** Without a name, the first argument is a parameter too. */
+  private int changeFleet() throws InterruptedException {
+    selector.requireNoName(name != null && name.contains("=") ? null : name, List.of());
+    Map<String, String> parameters =
+        Assignments.flat(Stream.concat(Stream.ofNullable(name), assignments.stream()).toList());
+    requireChange(parameters);
+    var change =
+        new FleetEdit(
+            edit -> edit(edit, unset.stream().filter(edit::hasParameter).toList(), parameters));
+    return new FleetAction(spec, connection, selector, waves, waiting, override)
+        .run("Change", _ -> change);
+  }
+
+  private void requireChange(Map<String, String> parameters) {
     if (volume != null && storageSize == null) {
       throw new CliException(ExitCodes.USAGE, "--volume needs --storage-size");
     }
@@ -127,14 +162,10 @@ public final class SetCommand implements Callable<Integer> {
           ExitCodes.USAGE,
           "nothing to change. Add PARAMETER=VALUE, --unset, --memory, --cpu, --storage-size, --image or --disposable");
     }
-    try (KubernetesClient client = connection.open()) {
-      return new SetChange(client, connection.namespace(client), spec.commandLine(), waiting)
-          .apply(name, edit -> edit(edit, parameters), "changing " + name);
-    }
   }
 
-  private void edit(SetEdit edit, Map<String, String> parameters) {
-    unset.forEach(edit::removeParameter);
+  private void edit(SetEdit edit, List<String> removed, Map<String, String> parameters) {
+    removed.forEach(edit::removeParameter);
     parameters.forEach(edit::parameter);
     Optional.ofNullable(memory).ifPresent(edit::memory);
     Optional.ofNullable(cpu).ifPresent(edit::cpu);

@@ -1,21 +1,23 @@
 package io.upm.cli.change;
 
-import java.util.ArrayList;
-import io.upm.cli.support.Assignments;
-import java.util.List;
-import io.upm.operations.planner.OnlineUpgradePlanner;
-import java.util.stream.Stream;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.api.Upgrade;
-import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.RefusalOverride;
+import io.upm.cli.support.SetSelector;
 import io.upm.cli.support.WaitOptions;
+import io.upm.operations.fleet.FleetUpgrade;
+import io.upm.operations.planner.OnlineUpgradePlanner;
+import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Spec;
     name = "upgrade",
     description = {
       "Changes the engine's version in a rolling update, with the primary last. First it checks the new image, the configuration and the data while the previous version serves, and changes nothing if that fails. An irreversible upgrade starts with a backup. For a set without spec.backup, it asks instead.",
-      "If the engine supports it, another release series is built beside the running one instead. Go on with --cutover, and then with --finish or --rollback."
+      "If the engine supports it, another release series is built beside the running one instead. Go on with --cutover, and then with --finish or --rollback.",
+      WaveOptions.HELP + " It never changes the release series. To resume, repeat the command."
     },
     exitCodeListHeading = ExitCodes.HEADING,
     exitCodeList = {
@@ -38,7 +41,7 @@ import picocli.CommandLine.Spec;
       ExitCodes.HELP_USAGE,
       ExitCodes.HELP_NOT_FOUND,
       ExitCodes.HELP_NO_CLUSTER,
-      "5:--check has passed, but the upgrade is irreversible, and needs spec.backup or --yes"
+      "5:--check has passed, but the upgrade is irreversible, and needs spec.backup or --yes; with a selector, such a set was skipped"
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -46,14 +49,30 @@ import picocli.CommandLine.Spec;
       "  upm upgrade demo --to 1.2.4",
       "  upm upgrade demo --to 1.2.4 --image registry.example.com/mine:1.2.4",
       "  upm upgrade demo --to 2.0.1 --rehearse",
-      "  upm upgrade demo --to 2.0.1 && upm upgrade demo --cutover && upm upgrade demo --finish"
+      "  upm upgrade demo --to 2.0.1 && upm upgrade demo --cutover && upm upgrade demo --finish",
+      "  upm upgrade -A -l tier=prod --to 1.2.4 --waves 1,10%%,100%% --soak 10m"
     })
 public final class UpgradeCommand implements Callable<Integer> {
+  private static final List<String> SINGLE_SET_OPTIONS =
+      List.of(
+          "--image",
+          "--check",
+          "--rehearse",
+          "--keep",
+          "--offline",
+          "--parameter",
+          "--cutover",
+          "--rollback",
+          "--finish",
+          "--cancel");
+
   @Spec private CommandSpec spec;
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
   @Mixin final RefusalOverride override = new RefusalOverride();
+  @Mixin private final SetSelector selector = new SetSelector();
+  @Mixin private final WaveOptions waves = new WaveOptions();
 
   // The standard help options are not used, because their --version would silently do nothing.
   @Option(
@@ -63,8 +82,12 @@ public final class UpgradeCommand implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // picocli prints the help
   private boolean help;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "Name of the UnitSet.")
-  private String name;
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the UnitSet." + SetSelector.INSTEAD_OF_NAME)
+  private @Nullable String name;
 
   @Option(
       names = {"--to", "--version"},
@@ -105,7 +128,9 @@ public final class UpgradeCommand implements Callable<Integer> {
       description = "Parameter of the engine's action prepare-upgrade. Can be repeated.")
   private List<String> parameters = new ArrayList<>();
 
-  @Option(names = "--cutover", description = "Moves the writes of an online upgrade to the new version.")
+  @Option(
+      names = "--cutover",
+      description = "Moves the writes of an online upgrade to the new version.")
   private boolean cutover;
 
   @Option(names = "--rollback", description = "Moves them back, with every write made since.")
@@ -113,7 +138,8 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--finish",
-      description = "Upgrades the set itself after a cutover, and deletes the copy. This ends the way back.")
+      description =
+          "Upgrades the set itself after a cutover, and deletes the copy. This ends the way back.")
   private boolean finish;
 
   @Option(
@@ -123,13 +149,22 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (selector.selectsMany()) {
+      return upgradeFleet();
+    }
+    String set = selector.requireName(name, WaveOptions.NAMES);
     checkUsage();
     try (KubernetesClient client = connection.open()) {
       var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
-      var online = new OnlineUpgradeAction(change, change.read(name).getMetadata().getName(), waiting.waits());
+      var online =
+          new OnlineUpgradeAction(
+              change, change.read(set).getMetadata().getName(), waiting.waits());
       if (version != null) {
         return upgradeTo(
-            new Goal(version.strip(), Optional.ofNullable(image).map(String::strip), Assignments.flat(parameters)),
+            new Goal(
+                version.strip(),
+                Optional.ofNullable(image).map(String::strip),
+                Assignments.flat(parameters)),
             online);
       }
       if (cutover) {
@@ -145,19 +180,38 @@ public final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
+  private int upgradeFleet() throws InterruptedException {
+    selector.requireNoName(name, SINGLE_SET_OPTIONS);
+    require(version != null, "a selector needs --to");
+    String target = String.valueOf(version).strip();
+    return new FleetAction(spec, connection, selector, waves, waiting, override)
+        .run("Upgrade", engines -> new FleetUpgrade(target, selector.type(), engines));
+  }
+
   private void checkUsage() {
     require(
-        Stream.of(version != null, cutover, rollback, finish, cancel).filter(given -> given).count() == 1,
+        Stream.of(version != null, cutover, rollback, finish, cancel).filter(given -> given).count()
+            == 1,
         "give one of --to, --cutover, --rollback, --finish and --cancel");
     require(
         Stream.of(checkOnly, rehearse, offline).filter(given -> given).count() <= 1,
         "give only one of --check, --rehearse and --offline");
     require(
-        version != null || !(checkOnly || offline || keep || image != null || !parameters.isEmpty() || (rehearse && !cancel)),
+        version != null
+            || !(checkOnly
+                || offline
+                || keep
+                || image != null
+                || !parameters.isEmpty()
+                || (rehearse && !cancel)),
         "this option needs --to");
     require(rehearse || !keep, "--keep needs --rehearse");
-    require(waiting.waits() || !checkOnly, "--check waits for its result, so it can't be used with --wait=false");
-    require(waiting.waits() || !offline, "--offline waits for its rehearsal, so it can't be used with --wait=false");
+    require(
+        waiting.waits() || !checkOnly,
+        "--check waits for its result, so it can't be used with --wait=false");
+    require(
+        waiting.waits() || !offline,
+        "--offline waits for its rehearsal, so it can't be used with --wait=false");
   }
 
   private static void require(boolean holds, String message) {
@@ -199,7 +253,8 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new CliException(
           ExitCodes.FAILURE,
           "an online upgrade restores a copy from the set's backups, but %1$s has no spec.backup. To upgrade in place with an outage, run: upm upgrade %1$s -n %2$s --to %3$s --offline"
-              .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace(), goal.version()));
+              .formatted(
+                  set.getMetadata().getName(), set.getMetadata().getNamespace(), goal.version()));
     }
   }
 

@@ -6,22 +6,32 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.ProxySpec;
 import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.DurationConverter;
 import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.FleetOutput;
+import io.upm.cli.support.SetSelector;
 import io.upm.cli.support.SuggestedCommands;
+import io.upm.cli.text.FleetText;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
 import io.upm.operations.ViewException;
+import io.upm.operations.fleet.FleetMember;
+import io.upm.operations.fleet.FleetSelection;
 import io.upm.operations.status.ClusterReader;
 import io.upm.operations.status.CrashLog;
 import io.upm.operations.status.StatusAssembly;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +43,8 @@ import picocli.CommandLine.Parameters;
     name = "status",
     description = {
       "Shows a UnitSet or a topology on one screen: units, Services, and problems with what to"
-          + " do about them."
+          + " do about them.",
+      "With -A, -l or --type, it shows one row for each selected set, with its first problem."
     },
     exitCodeList = {
       "0:no problems were found",
@@ -42,7 +53,11 @@ import picocli.CommandLine.Parameters;
       "3:the UnitSet or topology was not found",
       ExitCodes.HELP_NO_CLUSTER
     },
-    footer = {"  upm status demo", "  upm status demo --namespace shop --wait 5m"})
+    footer = {
+      "  upm status demo",
+      "  upm status demo --namespace shop --wait 5m",
+      "  upm status -A -l tier=prod"
+    })
 public final class StatusCommand extends BaseCommand {
   /** The output formats. */
   enum Format {
@@ -52,10 +67,14 @@ public final class StatusCommand extends BaseCommand {
     YAML
   }
 
-  @Parameters(paramLabel = "NAME", description = "Name of the UnitSet or topology.")
-  private String name;
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the UnitSet or topology." + SetSelector.INSTEAD_OF_NAME)
+  private @Nullable String name;
 
   @Mixin private final Connection connection = new Connection();
+  @Mixin private final SetSelector selector = new SetSelector();
 
   @Option(
       names = {"-o", "--output"},
@@ -73,22 +92,67 @@ public final class StatusCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (selector.selectsMany()) {
+      selector.requireNoName(name, List.of());
+      return showFleet();
+    }
+    String object = selector.requireName(name, List.of());
     try (KubernetesClient client = connection.openForReading()) {
       String namespace = connection.namespace(client);
-      Instant startTime = Instant.now();
-      Snapshot snapshot = read(client, namespace, name, startTime);
-      if (!snapshot.found()) {
-        throw ViewException.notFound("UnitSet or topology", name, namespace);
-      }
-      StatusView view = assemble(client, snapshot);
-      if (snapshot.set().filter(set -> set.getSpec().proxy() != null).isPresent()) {
-        Snapshot proxy = read(client, namespace, name + ProxySpec.SUFFIX, startTime);
-        view = proxy.found() ? view.withProxy(assemble(client, proxy)) : view;
-      }
+      StatusView view =
+          view(client, namespace, object, Instant.now())
+              .orElseThrow(() -> ViewException.notFound("UnitSet or topology", object, namespace));
       print(view);
-      boolean success = timeout == null ? view.healthy() : view.readyDespiteWarnings();
-      return success ? ExitCodes.OK : ExitCodes.FAILURE;
+      return succeeds(view) ? ExitCodes.OK : ExitCodes.FAILURE;
     }
+  }
+
+  private int showFleet() {
+    try (KubernetesClient client = connection.openForReading()) {
+      Instant startTime = Instant.now();
+      List<StatusView> views =
+          selector.list(client, connection).stream()
+              .filter(set -> !FleetSelection.isTemporary(set))
+              .map(FleetMember::of)
+              // Each wait prints its progress, so they take turns.
+              .gather(
+                  Gatherers.mapConcurrent(
+                      timeout == null ? SetSelector.PARALLEL_READS : 1,
+                      member -> view(client, member, startTime)))
+              .flatMap(Optional::stream)
+              .toList();
+      print(views);
+      return views.stream().allMatch(this::succeeds) ? ExitCodes.OK : ExitCodes.FAILURE;
+    }
+  }
+
+  private boolean succeeds(StatusView view) {
+    return timeout == null ? view.healthy() : view.readyDespiteWarnings();
+  }
+
+  private Optional<StatusView> view(
+      KubernetesClient client, FleetMember member, Instant startTime) {
+    try {
+      return view(client, member.namespace(), member.name(), startTime);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CliException(ExitCodes.FAILURE, "the command was interrupted");
+    }
+  }
+
+  private Optional<StatusView> view(
+      KubernetesClient client, String namespace, String object, Instant startTime)
+      throws InterruptedException {
+    Snapshot snapshot = read(client, namespace, object, startTime);
+    if (!snapshot.found()) {
+      return Optional.empty();
+    }
+    StatusView view = assemble(client, snapshot);
+    if (snapshot.set().filter(set -> set.getSpec().proxy() != null).isPresent()) {
+      Snapshot proxy = read(client, namespace, object + ProxySpec.SUFFIX, startTime);
+      view = proxy.found() ? view.withProxy(assemble(client, proxy)) : view;
+    }
+    return Optional.of(view);
   }
 
   /** A database and its proxy share one timeout. */
@@ -119,6 +183,21 @@ public final class StatusCommand extends BaseCommand {
                   StatusText.render(
                       view, new Options(output == Format.WIDE, Style.detect(), Instant.now())));
         });
+    out.flush();
+  }
+
+  private void print(List<StatusView> views) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (output) {
+      case JSON -> out.print(json(Map.of("items", views)));
+      case YAML -> out.print(Serialization.asYaml(Map.of("items", views)));
+      case TEXT, WIDE -> {
+        var lines = new FleetOutput(spec.commandLine());
+        FleetText.status(views, output == Format.WIDE ? Integer.MAX_VALUE : StatusText.WIDTH)
+            .forEach(lines::print);
+        lines.print(FleetText.statusSummary(views));
+      }
+    }
     out.flush();
   }
 

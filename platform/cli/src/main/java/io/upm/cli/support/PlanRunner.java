@@ -217,8 +217,14 @@ public final class PlanRunner {
   public <T> T await(
       Poller.Pause pause, Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check)
       throws InterruptedException {
-    Poller.Result<T> result =
-        new Poller(pause, command.commandLine().getErr()).pollUntilDone(timeout, check);
+    return await(new Poller(pause, command.commandLine().getErr()), timeout, checkCommand, check);
+  }
+
+  /** Waits with a poller that prints its progress elsewhere. */
+  public <T> T await(
+      Poller poller, Duration timeout, String checkCommand, Supplier<Poller.Result<T>> check)
+      throws InterruptedException {
+    Poller.Result<T> result = poller.pollUntilDone(timeout, check);
     if (!result.done()) {
       throw new CliException(
           ExitCodes.FAILURE,

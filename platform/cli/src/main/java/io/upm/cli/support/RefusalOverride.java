@@ -1,5 +1,6 @@
 package io.upm.cli.support;
 
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
@@ -14,5 +15,16 @@ public final class RefusalOverride {
 
   public boolean isGiven() {
     return yes;
+  }
+
+  /**
+   * Asks a question whose default answer is no.
+   *
+   * @throws CliException if the answer isn't yes, or the user can't be asked
+   */
+  public void requireYes(CommandSpec command, String question) {
+    if (!yes) {
+      Confirmation.askYes(command, question);
+    }
   }
 }
