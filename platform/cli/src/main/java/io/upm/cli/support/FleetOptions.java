@@ -23,6 +23,8 @@ public final class FleetOptions {
   }
 
   /**
+   * Returns how many sets the command acts on at a time.
+   *
    * @throws CliException if it isn't positive
    */
   public int parallel() {
