@@ -1,7 +1,5 @@
 package io.upm.runtime;
 
-import io.upm.api.Upgrade;
-import io.upm.runtime.upgrade.UpgradeReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,6 +12,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.Recovery;
 import io.upm.api.SharedPodTemplate;
+import io.upm.api.Upgrade;
 import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
@@ -35,6 +34,7 @@ import io.upm.runtime.provision.DatabaseUserReconciler;
 import io.upm.runtime.recovery.RecoveryReconciler;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -174,8 +174,8 @@ final class Controllers implements AutoCloseable {
   }
 
   /**
-   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades and Plugins are
-   * optional.
+   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades and Plugins
+   * are optional.
    */
   record Reconcilers(
       UnitSetReconciler unitSets,

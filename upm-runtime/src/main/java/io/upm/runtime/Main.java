@@ -1,6 +1,5 @@
 package io.upm.runtime;
 
-import io.upm.runtime.upgrade.UpgradeReconciler;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -52,6 +51,7 @@ import io.upm.runtime.topology.TopologyLoops;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -167,7 +167,9 @@ public final class Main {
                         schedules,
                         Optional.of(stores),
                         Optional.of(new RecoveryReconciler(environment(client, "recovery"))),
-                        Optional.of(new UpgradeReconciler(environment(client, "upgrade"), plugins, objects)),
+                        Optional.of(
+                            new UpgradeReconciler(
+                                environment(client, "upgrade"), plugins, objects)),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

@@ -285,7 +285,7 @@ public interface EnginePlugin {
 
   /**
    * Returns the options of a declared user whose values are other accounts or roles, separated by
-   * commas. The host refuses a system account there.
+   * commas. The host refuses a system account there, and warns that a missing one is created.
    */
   default Set<String> userOptionsWithAccounts() {
     return Set.of();

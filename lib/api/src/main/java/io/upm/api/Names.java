@@ -393,7 +393,9 @@ public final class Names {
    */
   public static final String LABEL_UPGRADE = "upm.io/upgrade";
 
-  /** On a topology object during an online upgrade: the topology to which its clients are routed. */
+  /**
+   * On a topology object during an online upgrade: the topology to which its clients are routed.
+   */
   public static final String ANNOTATION_SERVED_BY = "upm.io/served-by";
 
   /** On a topology object: its proxies hold their clients, because an Upgrade moves the writes. */

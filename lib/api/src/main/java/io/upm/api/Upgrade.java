@@ -8,7 +8,9 @@ import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.Singular;
 import io.fabric8.kubernetes.model.annotation.Version;
 
-/** The rehearsal or the online upgrade of a UnitSet. Deleting it cancels it, and keeps all writes. */
+/**
+ * The rehearsal or the online upgrade of a UnitSet. Deleting it cancels it, and keeps all writes.
+ */
 @Group(Names.PLATFORM_GROUP)
 @Version(Names.UPGRADE_VERSION)
 @Singular("upgrade")
@@ -18,7 +20,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "STAGE", jsonPath = ".spec.stage")
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(name = "WRITER", jsonPath = ".status.writer")
-@AdditionalPrinterColumn(name = "REVERSIBLE", jsonPath = ".status.reversible", type = AdditionalPrinterColumn.Type.BOOLEAN)
+@AdditionalPrinterColumn(
+    name = "REVERSIBLE",
+    jsonPath = ".status.reversible",
+    type = AdditionalPrinterColumn.Type.BOOLEAN)
 @AdditionalPrinterColumn(
     name = "AGE",
     jsonPath = ".metadata.creationTimestamp",
@@ -26,9 +31,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "MESSAGE", jsonPath = ".status.message", priority = 1)
 @ValidationRule(value = "has(self.spec)", message = "spec is required")
 @ValidationRule(
-    value = "!has(self.spec) || (self.spec.stage == 'Rehearse') != (self.metadata.name == self.spec.unitSet)",
+    value =
+        "!has(self.spec) || (self.spec.stage == 'Rehearse') != (self.metadata.name == self.spec.unitSet)",
     message = "an online upgrade must have the name of its UnitSet, and a rehearsal another one")
-public final class Upgrade extends UpmResource<UpgradeSpec, UpgradeProgressStatus> implements Namespaced {
+public final class Upgrade extends UpmResource<UpgradeSpec, UpgradeProgressStatus>
+    implements Namespaced {
   private static final long serialVersionUID = 1L;
 
   /** Whether it has succeeded or failed, and its temporary objects are gone. */

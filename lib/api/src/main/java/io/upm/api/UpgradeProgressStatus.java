@@ -1,15 +1,15 @@
 package io.upm.api;
 
-import io.fabric8.kubernetes.api.model.Condition;
-import java.util.function.Consumer;
-import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.fabric8.generator.annotation.Required;
 
 /** The progress and the result of an Upgrade. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -17,24 +17,46 @@ public record UpgradeProgressStatus(
     @Required @JsonPropertyDescription("The current step. The manual lists them.") Phase phase,
     @Required @JsonPropertyDescription("When this phase began.") String since,
     @Required @JsonPropertyDescription("What happens now, or the outcome.") String message,
-    @JsonPropertyDescription("Generation of the spec that this status is about.") long observedGeneration,
-    @JsonPropertyDescription("Grows with each step. The servers refuse a call of an earlier one.") int epoch,
-    @Required @JsonPropertyDescription("UnitSet that takes the writes. It is recorded before that set accepts them.") String writer,
-    @JsonPropertyDescription("Whether the previous version has all writes, or can get them, so that they can return to it.") boolean reversible,
-    @JsonPropertyDescription("Version of the set when the upgrade began.") @Nullable String fromVersion,
+    @JsonPropertyDescription("Generation of the spec that this status is about.")
+        long observedGeneration,
+    @JsonPropertyDescription("Grows with each step. The servers refuse a call of an earlier one.")
+        int epoch,
+    @Required
+        @JsonPropertyDescription(
+            "UnitSet that takes the writes. It is recorded before that set accepts them.")
+        String writer,
+    @JsonPropertyDescription(
+            "Whether the previous version has all writes, or can get them, so that they can return to it.")
+        boolean reversible,
+    @JsonPropertyDescription("Version of the set when the upgrade began.")
+        @Nullable String fromVersion,
     @JsonPropertyDescription("Backup that the copy is restored from.") @Nullable String backup,
-    @JsonPropertyDescription("Position in the log up to which the copy is restored.") @Nullable String restoreTarget,
+    @JsonPropertyDescription("Position in the log up to which the copy is restored.")
+        @Nullable String restoreTarget,
     @JsonPropertyDescription("The plugin's record of that position.") @Nullable String position,
-    @JsonPropertyDescription("Values that the set's spec.parameters need before an online upgrade.") Map<String, String> requiredParameters,
-    @JsonPropertyDescription("What prevents an online upgrade. An offline one may still be possible.") List<String> obstacles,
-    @JsonPropertyDescription("What the upgrade of the copy has shown, such as the indexes that are rebuilt.") List<String> notes,
-    @JsonPropertyDescription("How long the copy was unavailable for its upgrade, as the set would be in an offline one.") @Nullable Long conversionSeconds,
-    @JsonPropertyDescription("How the other set follows the writer.") @Nullable ReplicationStatus replication,
-    @JsonPropertyDescription("When the writes were paused, while they are.") @Nullable String pausedAt,
+    @JsonPropertyDescription("Values that the set's spec.parameters need before an online upgrade.")
+        Map<String, String> requiredParameters,
+    @JsonPropertyDescription(
+            "What prevents an online upgrade. An offline one may still be possible.")
+        List<String> obstacles,
+    @JsonPropertyDescription(
+            "What the upgrade of the copy has shown, such as the indexes that are rebuilt.")
+        List<String> notes,
+    @JsonPropertyDescription(
+            "How long the copy was unavailable for its upgrade, as the set would be in an offline one.")
+        @Nullable Long conversionSeconds,
+    @JsonPropertyDescription("How the other set follows the writer.")
+        @Nullable ReplicationStatus replication,
+    @JsonPropertyDescription("When the writes were paused, while they are.")
+        @Nullable String pausedAt,
     @JsonPropertyDescription("Length of the last pause of the writes.") @Nullable Long pauseMillis,
-    @JsonPropertyDescription("Why the last attempt to move the writes has failed. UPM repeats it each minute.") @Nullable RefusalStatus refusal,
+    @JsonPropertyDescription(
+            "Why the last attempt to move the writes has failed. UPM repeats it each minute.")
+        @Nullable RefusalStatus refusal,
     @JsonPropertyDescription("Why the upgrade has failed.") @Nullable String failure,
-    @JsonPropertyDescription("Ready: the stage of the spec is reached. Complete or Failed, once the upgrade has ended.") List<Condition> conditions) {
+    @JsonPropertyDescription(
+            "Ready: the stage of the spec is reached. Complete or Failed, once the upgrade has ended.")
+        List<Condition> conditions) {
   public static final String COMPLETE = "Complete";
   public static final String FAILED = "Failed";
 
@@ -92,8 +114,10 @@ public record UpgradeProgressStatus(
   /** The last observation of the replication between the two sets. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record ReplicationStatus(
-      @JsonPropertyDescription("Following, Copying, Stalled, or Unknown if it can't be observed.") State state,
-      @JsonPropertyDescription("The lag. Absent if it is too large to measure.") @Nullable Long lagMillis,
+      @JsonPropertyDescription("Following, Copying, Stalled, or Unknown if it can't be observed.")
+          State state,
+      @JsonPropertyDescription("The lag. Absent if it is too large to measure.")
+          @Nullable Long lagMillis,
       @JsonPropertyDescription("What is wrong or in progress.") @Nullable String message,
       @JsonPropertyDescription("When it was observed.") String checkedAt) {
 
@@ -125,14 +149,56 @@ public record UpgradeProgressStatus(
 
   /** Returns the first status. */
   public static UpgradeProgressStatus initial(String set, Instant now) {
-    return new UpgradeProgressStatus(Phase.CHECKING, Conditions.time(now), "The upgrade is starting.", 0, 0, set, /* reversible= */ true, null, null, null, null, Map.of(), List.of(), List.of(), null, null, null, null, null, null, List.of());
+    return new UpgradeProgressStatus(
+        Phase.CHECKING,
+        Conditions.time(now),
+        "The upgrade is starting.",
+        0,
+        0,
+        set,
+        /* reversible= */ true,
+        null,
+        null,
+        null,
+        null,
+        Map.of(),
+        List.of(),
+        List.of(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        List.of());
   }
 
   /** Returns a copy with some other fields. */
   public UpgradeProgressStatus with(Consumer<Draft> change) {
     var draft = new Draft(this);
     change.accept(draft);
-    return new UpgradeProgressStatus(draft.phase, draft.since, draft.message, draft.observedGeneration, draft.epoch, draft.writer, draft.reversible, draft.fromVersion, draft.backup, draft.restoreTarget, draft.position, draft.requiredParameters, draft.obstacles, draft.notes, draft.conversionSeconds, draft.replication, draft.pausedAt, draft.pauseMillis, draft.refusal, draft.failure, draft.conditions);
+    return new UpgradeProgressStatus(
+        draft.phase,
+        draft.since,
+        draft.message,
+        draft.observedGeneration,
+        draft.epoch,
+        draft.writer,
+        draft.reversible,
+        draft.fromVersion,
+        draft.backup,
+        draft.restoreTarget,
+        draft.position,
+        draft.requiredParameters,
+        draft.obstacles,
+        draft.notes,
+        draft.conversionSeconds,
+        draft.replication,
+        draft.pausedAt,
+        draft.pauseMillis,
+        draft.refusal,
+        draft.failure,
+        draft.conditions);
   }
 
   /** The fields of a status, while {@link #with} changes them. */

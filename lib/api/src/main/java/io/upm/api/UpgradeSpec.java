@@ -3,12 +3,12 @@ package io.upm.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Which set is upgraded to which version, and how far. */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -16,7 +16,8 @@ import io.fabric8.generator.annotation.ValidationRule;
     value =
         "self.unitSet == oldSelf.unitSet && self.version == oldSelf.version"
             + " && has(self.image) == has(oldSelf.image) && (!has(self.image) || self.image == oldSelf.image)",
-    message = "spec.unitSet, spec.version and spec.image can't be changed: delete the Upgrade, and create another")
+    message =
+        "spec.unitSet, spec.version and spec.image can't be changed: delete the Upgrade, and create another")
 public record UpgradeSpec(
     @Required
         @Size(min = 1, max = 63)

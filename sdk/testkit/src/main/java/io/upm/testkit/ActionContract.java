@@ -45,8 +45,12 @@ public interface ActionContract extends PluginUnderTest {
     List<Kind> kinds =
         plugin.capabilities(Samples.agentContext()).stream().map(Capability::kind).toList();
     assertThat(kinds).doesNotHaveDuplicates();
-    if (kinds.contains(Kind.RECOVERY) || kinds.contains(Kind.STANDBY) || kinds.contains(Kind.ONLINE_UPGRADE)) {
-      assertThat(kinds).as("a recovery, a standby or an online upgrade needs it").contains(Kind.LOG_ARCHIVE);
+    if (kinds.contains(Kind.RECOVERY)
+        || kinds.contains(Kind.STANDBY)
+        || kinds.contains(Kind.ONLINE_UPGRADE)) {
+      assertThat(kinds)
+          .as("a recovery, a standby or an online upgrade needs it")
+          .contains(Kind.LOG_ARCHIVE);
     }
     if (kinds.contains(Kind.LOG_ARCHIVE)) {
       assertThat(kinds).as("a log archive needs it").contains(Kind.BACKUPS);

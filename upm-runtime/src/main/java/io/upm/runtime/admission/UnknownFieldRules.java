@@ -1,6 +1,5 @@
 package io.upm.runtime.admission;
 
-import io.upm.api.Upgrade;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -16,6 +15,7 @@ import io.upm.api.SharedPodTemplate;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnknownFields;
+import io.upm.api.Upgrade;
 import io.upm.api.UpmResource;
 import io.upm.spi.Problem;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.upm.runtime.backup;
 
-import java.time.Instant;
-import io.upm.runtime.steps.StepAttempts;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.ClaimRetentionSpec;
@@ -16,14 +14,17 @@ import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitStatus;
 import io.upm.operations.backup.SpecFields;
 import io.upm.operations.planner.NamespaceReader;
+import io.upm.runtime.steps.StepAttempts;
 import io.upm.spi.action.RecoveryActions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The UnitSet that a test restore, a Recovery or an Upgrade restores a backup into, as it was observed.
+ * The UnitSet that a test restore, a Recovery or an Upgrade restores a backup into, as it was
+ * observed.
  *
  * @param restores the calls that restore its unit
  * @param pvcs the names of its PVCs
@@ -95,12 +96,14 @@ public record TemporarySet(
         .map(call -> StepAttempts.progressOf(call, now))
         .findFirst()
         .or(() ->
-            unit
-                .map(one -> one.getStatus())
+            unit.map(one -> one.getStatus())
                 .map(UnitStatus::waitingFor)
                 .filter(wait -> StepAttempts.hasLasted(wait, now))
                 .map(wait ->
-                    "%s; upm status %s says more".formatted(wait.predicate(), set.map(one -> one.getMetadata().getName()).orElse(""))))
+                    "%s; upm status %s says more"
+                        .formatted(
+                            wait.predicate(),
+                            set.map(one -> one.getMetadata().getName()).orElse(""))))
         .orElse(endedRestore().isPresent() ? "starting its server" : "");
   }
 

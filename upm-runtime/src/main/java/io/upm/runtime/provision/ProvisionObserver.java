@@ -82,13 +82,13 @@ final class ProvisionObserver {
         type.flatMap(one -> topologies.clientRoute(one, namespace, set)).isPresent()
             ? PrimaryUnit.inUpgrade(set)
             : topology.filter(state -> state.standby().isStandby()).isPresent()
-            ? PrimaryUnit.ofStandby(set)
-            : PrimaryUnit.pick(
-                set,
-                units.stream().map(ProvisionObserver::candidate).toList(),
-                topology
-                    .map(TopologyState::source)
-                    .or(() -> engine.flatMap(one -> firstIndependentUnit(set, units, one))));
+                ? PrimaryUnit.ofStandby(set)
+                : PrimaryUnit.pick(
+                    set,
+                    units.stream().map(ProvisionObserver::candidate).toList(),
+                    topology
+                        .map(TopologyState::source)
+                        .or(() -> engine.flatMap(one -> firstIndependentUnit(set, units, one))));
     List<String> systemUsers =
         any.flatMap(EngineContainer::of)
             .flatMap(container -> engine.map(one -> AccountUsers.all(one.descriptor(), container)))

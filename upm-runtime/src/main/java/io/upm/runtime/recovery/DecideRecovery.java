@@ -1,6 +1,5 @@
 package io.upm.runtime.recovery;
 
-import io.upm.runtime.steps.StepAttempts;
 import io.upm.api.BackupStatus;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -9,19 +8,19 @@ import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
 import io.upm.api.RecoveryStatus.Phase;
 import io.upm.api.UnitSet;
-import io.upm.api.UnitStatus;
 import io.upm.operations.DurationText;
 import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.LogFlush;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.backup.LastWrite;
 import io.upm.runtime.backup.TemporarySet;
-import io.upm.runtime.steps.Write.Verb;
-import io.upm.runtime.steps.Write;
+import io.upm.runtime.steps.StepAttempts;
 import io.upm.runtime.steps.StepAttempts.Done;
 import io.upm.runtime.steps.StepAttempts.GivenUp;
 import io.upm.runtime.steps.StepAttempts.Running;
 import io.upm.runtime.steps.StepAttempts.State;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.steps.Write.Verb;
 import io.upm.spi.action.RecoveryActions;
 import java.time.Duration;
 import java.time.Instant;
@@ -326,7 +325,8 @@ final class DecideRecovery {
     deleteTemporarySet();
     StepAttempts load = attempts(LOAD_STEP);
     // A load that has started uses a part of the space already.
-    State space = load.hasStarted() ? new Done(Map.of(), /* message= */ "") : checkSpace("space", set);
+    State space =
+        load.hasStarted() ? new Done(Map.of(), /* message= */ "") : checkSpace("space", set);
     return follow(
         space instanceof Done ? load.decide(onPrimary(RecoveryActions.LOAD, set)) : space,
         values ->

@@ -1,8 +1,7 @@
 package io.upm.runtime.recovery;
 
-import io.upm.runtime.steps.Write;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.RecoveryStatus;
+import io.upm.runtime.steps.Write;
 import java.util.List;
 
 /** The next status of a Recovery, and the idempotent writes that precede it. */

@@ -1,6 +1,5 @@
 package io.upm.runtime.recovery;
 
-import io.upm.runtime.steps.StepCalls;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.GrpcCall;
@@ -15,6 +14,7 @@ import io.upm.api.UnitStatus;
 import io.upm.operations.backup.Retention;
 import io.upm.operations.planner.NamespaceReader;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.StepCalls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,6 @@
 package io.upm.runtime.recovery;
 
-import io.upm.runtime.steps.Finalizers;
-import io.upm.runtime.steps.Write;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
@@ -19,16 +13,15 @@ import io.upm.api.RecoveryStatus;
 import io.upm.operations.planner.NamespaceReader;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ErrorBarrier;
-import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SavedOutcome;
 import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.steps.Finalizers;
+import io.upm.runtime.steps.Write;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,9 +2,10 @@ package io.upm.runtime.steps;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.Map;
 import io.upm.runtime.kube.MetadataPatch;
+import java.util.Map;
 import java.util.stream.Stream;
+
 /** Changes an object's finalizers, on condition that it is unchanged. */
 public final class Finalizers {
   private Finalizers() {}

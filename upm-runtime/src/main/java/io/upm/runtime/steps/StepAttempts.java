@@ -1,6 +1,5 @@
 package io.upm.runtime.steps;
 
-import java.util.Objects;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import io.upm.api.GrpcCallStatus;
@@ -12,12 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides about the attempts of one step. Each attempt is a numbered GrpcCall of its
- * own, because the next one may have to run on a new primary. Has no side effects.
+ * Decides about the attempts of one step. Each attempt is a numbered GrpcCall of its own, because
+ * the next one may have to run on a new primary. Has no side effects.
  */
 public record StepAttempts(StepCalls calls, String step, int maxAttempts) {
   /** A failover or a Pod's start passes through states that look like problems, and are none. */
@@ -81,7 +81,8 @@ public record StepAttempts(StepCalls calls, String step, int maxAttempts) {
     if (status.phase() == GrpcCallStatus.Phase.SUCCEEDED) {
       return RecoveryCodec.decodeRefusal(status.values())
           .<State>map(GivenUp::new)
-          .orElseGet(() -> new Done(status.values(), Objects.requireNonNullElse(status.message(), "")));
+          .orElseGet(
+              () -> new Done(status.values(), Objects.requireNonNullElse(status.message(), "")));
     }
     if (status.conditions().stream()
         .anyMatch(one -> GrpcCallStatus.UNKNOWN_ACTION.equals(one.getReason()))) {

@@ -1,11 +1,12 @@
 package io.upm.runtime.steps;
 
-import java.util.function.Function;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallSpec;
 import java.time.Instant;
 import java.util.List;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.function.Function;
+
 /**
  * The GrpcCalls of one object's steps.
  *

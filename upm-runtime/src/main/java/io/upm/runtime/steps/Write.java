@@ -1,13 +1,14 @@
 package io.upm.runtime.steps;
 
-import io.upm.runtime.kube.Applier;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.util.Optional;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.runtime.kube.Applier;
+import java.util.Optional;
 import java.util.Set;
+
 /** An idempotent write that a decision asks for. */
 public record Write(Verb verb, HasMetadata object) {
   /** HTTP status codes that a retry will not change. */
@@ -44,7 +45,8 @@ public record Write(Verb verb, HasMetadata object) {
       }
       return Optional.of(
           "%s is refused: %s"
-              .formatted(describe(), e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
+              .formatted(
+                  describe(), e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
     }
   }
 }

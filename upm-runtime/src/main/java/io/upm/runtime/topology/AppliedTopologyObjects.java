@@ -1,12 +1,12 @@
 package io.upm.runtime.topology;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.api.Names;
 import io.upm.api.ServiceSpec;
 import io.upm.host.plugin.PluginDrainedException;
@@ -189,7 +189,8 @@ final class AppliedTopologyObjects implements TopologyObjects {
                 .withName(name)
                 .patch(
                     PatchContext.of(PatchType.JSON_MERGE),
-                    "{\"metadata\": {\"annotations\": %s}}".formatted(ClientRoute.annotations(route))));
+                    "{\"metadata\": {\"annotations\": %s}}"
+                        .formatted(ClientRoute.annotations(route))));
   }
 
   @Override

@@ -1,11 +1,12 @@
 package io.upm.runtime.topology;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Map;
-import io.upm.api.Names;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Names;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+
 /**
  * Where a topology's clients go during an online upgrade. It is stored in the annotations of the
  * topology object, so a runtime that starts knows it before it routes.

@@ -145,13 +145,19 @@ final class ReportRegistry {
   }
 
   /** To a proxy, a move of the writes is a switchover to a node that it doesn't know yet. */
-  private static Reading<FollowedTopology> asSwitchover(Reading<FollowedTopology> reading, Instant now) {
+  private static Reading<FollowedTopology> asSwitchover(
+      Reading<FollowedTopology> reading, Instant now) {
     return reading
         .value()
         .map(one ->
             Reading.of(
                 new FollowedTopology(
-                    one.kind(), one.endpoints(), one.report(), one.epoch(), Phase.SWITCHOVER, one.unreachable()),
+                    one.kind(),
+                    one.endpoints(),
+                    one.report(),
+                    one.epoch(),
+                    Phase.SWITCHOVER,
+                    one.unreachable()),
                 now))
         .orElse(reading);
   }
@@ -285,7 +291,9 @@ final class ReportRegistry {
         waited = waited.plus(other.draining.await(timeout));
       }
       // A wait that times out forgets the followers, which an Upgrade would take for a drain.
-      return route.filter(ClientRoute::holds).isPresent() ? waited : waited.plus(draining.await(timeout));
+      return route.filter(ClientRoute::holds).isPresent()
+          ? waited
+          : waited.plus(draining.await(timeout));
     }
 
     /** Waits until the followers have reacted to a new primary, once for each. */
@@ -342,8 +350,12 @@ final class ReportRegistry {
                   .map(other -> other.own)
                   .findFirst()
                   .orElseGet(() ->
-                      Reading.unknown(clock.instant(), "the set that takes the writes has not been observed yet"));
-      return route.filter(ClientRoute::holds).isPresent() ? asSwitchover(serving, clock.instant()) : serving;
+                      Reading.unknown(
+                          clock.instant(),
+                          "the set that takes the writes has not been observed yet"));
+      return route.filter(ClientRoute::holds).isPresent()
+          ? asSwitchover(serving, clock.instant())
+          : serving;
     }
 
     private synchronized void updateFollowers(Runnable change) {

@@ -197,11 +197,13 @@ final class ServiceRouter {
     for (Route route : List.of(Route.READWRITE, Route.READONLY)) {
       Optional<Service> own =
           caches.service(namespace, TopologyServices.serviceName(builder.labels().name(), route));
-      Optional<Service> serving = caches.service(namespace, TopologyServices.serviceName(other, route));
+      Optional<Service> serving =
+          caches.service(namespace, TopologyServices.serviceName(other, route));
       if (own.isPresent() && serving.isPresent()) {
         var spec = own.get().getSpec();
         int port = spec.getPorts().getFirst().getPort();
-        applier.apply(builder.service(route, spec.getType(), port, targetOf(serving.get())), own.get());
+        applier.apply(
+            builder.service(route, spec.getType(), port, targetOf(serving.get())), own.get());
       }
     }
   }

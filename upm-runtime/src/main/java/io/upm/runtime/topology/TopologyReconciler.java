@@ -1,7 +1,5 @@
 package io.upm.runtime.topology;
 
-import io.upm.runtime.topology.routing.RoutePlan;
-import io.upm.runtime.topology.routing.TopologyServices;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.host.plugin.PluginDrainedException;
 import io.upm.host.plugin.PluginFault;
@@ -9,6 +7,8 @@ import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.topology.TopologyStatusWriter.StatusConflictException;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.routing.RoutePlan;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.Collection;
@@ -225,7 +225,9 @@ final class TopologyReconciler implements AutoCloseable {
         .ifPresent(other -> {
           ManagedTopology topology = controller.topology(key);
           var labels = new RoutePlan.Labels(topology.kind().labelPrefix(), key.name());
-          dependencies.router().copyTargets(new TopologyServices(object.raw(), labels, topology.ports()), other);
+          dependencies
+              .router()
+              .copyTargets(new TopologyServices(object.raw(), labels, topology.ports()), other);
         });
   }
 

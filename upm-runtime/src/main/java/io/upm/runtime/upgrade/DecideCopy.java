@@ -1,33 +1,32 @@
 package io.upm.runtime.upgrade;
 
 import io.upm.api.Backup;
-import io.upm.spi.action.BackupProfile;
-import java.util.stream.Collectors;
-import java.time.Duration;
 import io.upm.api.GrpcCallStatus;
+import io.upm.api.UpgradeProgressStatus;
+import io.upm.api.UpgradeProgressStatus.Phase;
+import io.upm.api.UpgradeStatus;
+import io.upm.records.capability.OnlineUpgradeCodec;
+import io.upm.records.capability.OnlineUpgradeCodec.Action;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.StepAttempts.Done;
+import io.upm.runtime.steps.StepAttempts.Running;
+import io.upm.runtime.steps.StepAttempts.State;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.upgrade.UpgradeObservation.EngineFacts;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.action.UpgradeActions;
+import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
+import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.upm.records.capability.OnlineUpgradeCodec;
 import java.util.Optional;
-import java.util.stream.Stream;
-import io.upm.runtime.backup.TemporarySet;
 import java.util.TreeMap;
-import io.upm.spi.action.UpgradeActions;
-import io.upm.api.UpgradeProgressStatus;
-import io.upm.api.UpgradeStatus;
-import io.upm.runtime.steps.Write;
-import io.upm.api.UpgradeProgressStatus.Phase;
-import io.upm.records.capability.OnlineUpgradeCodec.Action;
-import io.upm.runtime.steps.StepAttempts.Done;
-import io.upm.runtime.steps.StepAttempts.GivenUp;
-import io.upm.runtime.steps.StepAttempts.Running;
-import io.upm.runtime.steps.StepAttempts.State;
-import io.upm.runtime.upgrade.UpgradeObservation.EngineFacts;
-import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
-import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the phases that build and upgrade the copy. The original takes the writes in all of them,
@@ -49,9 +48,11 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
     if (phase == Phase.RESTORING && temporary.set().isEmpty() && temporary.hasNoData()) {
       return flushAndCreateCopy();
     }
-    UpgradeSide copy = steps.observed.copy().filter(one -> !one.set().isMarkedForDeletion()).orElse(null);
+    UpgradeSide copy =
+        steps.observed.copy().filter(one -> !one.set().isMarkedForDeletion()).orElse(null);
     if (copy == null) {
-      return steps.giveUp("UnitSet %s was deleted or replaced.".formatted(steps.upgrade.copyName()));
+      return steps.giveUp(
+          "UnitSet %s was deleted or replaced.".formatted(steps.upgrade.copyName()));
     }
     Optional<String> halt = copy.halt();
     if (halt.isPresent() && phase != Phase.REHEARSED) {
@@ -63,7 +64,10 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
       case CONVERTING -> convert(copy);
       case VERIFYING -> verify(copy);
       case EXPANDING -> expand(copy);
-      default -> Boolean.TRUE.equals(steps.upgrade.getSpec().keep()) ? steps.stay("") : steps.enter(Phase.CLEANING_UP);
+      default ->
+          Boolean.TRUE.equals(steps.upgrade.getSpec().keep())
+              ? steps.stay("")
+              : steps.enter(Phase.CLEANING_UP);
     };
   }
 
@@ -72,7 +76,12 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
     if (refusal.isPresent()) {
       return steps.giveUp(refusal.get());
     }
-    Backup backup = steps.observed.newestBackup(original, this::isUsable).filter(this::hasCurrentVersion).orElse(null);
+    Backup backup =
+        steps
+            .observed
+            .newestBackup(original, this::isUsable)
+            .filter(this::hasCurrentVersion)
+            .orElse(null);
     if (backup == null) {
       return steps.stay(
           "waiting for a full backup of the current version. To take one, run: upm backup %s -n %s"
@@ -98,7 +107,8 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
               .formatted(steps.upgrade.copyName()));
     }
     if (original.spec().backup() == null) {
-      return Optional.of("%s has no spec.backup, from which the copy is restored.".formatted(original.name()));
+      return Optional.of(
+          "%s has no spec.backup, from which the copy is restored.".formatted(original.name()));
     }
     if (original.spec().standbyOf() != null) {
       return Optional.of("%s is a standby. Upgrade its source.".formatted(original.name()));
@@ -114,7 +124,8 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   }
 
   private boolean isUsable(String action) {
-    return engine.fullBackups().contains(action) || (rehearses() && engine.checks().containsKey(action));
+    return engine.fullBackups().contains(action)
+        || (rehearses() && engine.checks().containsKey(action));
   }
 
   /** The logs of an earlier major version don't lead to the present. */
@@ -125,7 +136,8 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
 
   private UpgradeProgressStatus afterCheck(Backup backup, Findings findings) {
     List<String> obstacles =
-        Stream.concat(OnlineRules.obstacles(original.set()).stream(), findings.obstacles().stream()).toList();
+        Stream.concat(OnlineRules.obstacles(original.set()).stream(), findings.obstacles().stream())
+            .toList();
     if (rehearses()) {
       return begin(backup, obstacles);
     }
@@ -182,7 +194,11 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   /** After a failed flush, the restore says whether the archive suffices. */
   private UpgradeProgressStatus flushAndCreateCopy() {
     if (status().restoreTarget() != null
-        && steps.call("flush", original, UpgradeObjects.plainCall(BackupProfile.FLUSH_ACTION, original), FLUSH_ATTEMPTS)
+        && steps.call(
+                "flush",
+                original,
+                UpgradeObjects.plainCall(BackupProfile.FLUSH_ACTION, original),
+                FLUSH_ATTEMPTS)
             instanceof Running running) {
       return steps.stay(running.detail());
     }
@@ -198,7 +214,8 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
     if (!copy.isSettled()) {
       return steps.stay(temporary.progress(steps.observed.now()));
     }
-    return steps.enter(engine.actions().contains(UpgradeActions.PREPARE) ? Phase.PREPARING : Phase.CONVERTING);
+    return steps.enter(
+        engine.actions().contains(UpgradeActions.PREPARE) ? Phase.PREPARING : Phase.CONVERTING);
   }
 
   /** The webhook accepts the new version once the Unit reports the preparation. */
@@ -207,7 +224,9 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
         steps.call("prepare", copy, steps.objects.preparation(copy), /* maxAttempts= */ 1),
         done ->
             steps.observed.isPrepared()
-                ? steps.enter(Phase.CONVERTING, next -> next.notes = withNote(done.values().get(UpgradeActions.REBUILDS)))
+                ? steps.enter(
+                    Phase.CONVERTING,
+                    next -> next.notes = withNote(done.values().get(UpgradeActions.REBUILDS)))
                 : steps.stay(""),
         cause -> steps.giveUp("The copy can't be upgraded: " + cause));
   }
@@ -236,11 +255,15 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
             .filter(backup -> backup.getMetadata().getName().equals(status().backup()))
             .flatMap(backup -> Stream.ofNullable(engine.checks().get(backup.getSpec().action())))
             .findFirst()
-            .map(action -> steps.call("verify", copy, UpgradeObjects.plainCall(action, copy), /* maxAttempts= */ 1))
+            .map(action ->
+                steps.call(
+                    "verify", copy, UpgradeObjects.plainCall(action, copy), /* maxAttempts= */ 1))
             .orElse(new Done(Map.of(), "the plugin has no such check"));
     return steps.after(
         checked,
-        done -> afterVerification(copy, withNote("The check of the converted data says: " + done.message())),
+        done ->
+            afterVerification(
+                copy, withNote("The check of the converted data says: " + done.message())),
         cause -> steps.giveUp("The converted data have failed their check: " + cause));
   }
 
@@ -263,7 +286,9 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   }
 
   private List<String> withNote(@Nullable String note) {
-    return Stream.concat(status().notes().stream(), Stream.ofNullable(note).filter(text -> !text.isBlank())).toList();
+    return Stream.concat(
+            status().notes().stream(), Stream.ofNullable(note).filter(text -> !text.isBlank()))
+        .toList();
   }
 
   private boolean rehearses() {

@@ -1,26 +1,25 @@
 package io.upm.runtime.upgrade;
 
-import java.util.Comparator;
 import io.upm.api.Conditions;
-import java.time.Duration;
-import io.upm.spi.topology.FollowedTopology;
-import java.time.Instant;
-import io.upm.records.capability.OnlineUpgradeCodec;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.runtime.steps.Write;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeProgressStatus.RefusalStatus;
 import io.upm.api.UpgradeProgressStatus.ReplicationStatus;
 import io.upm.api.UpgradeProgressStatus.ReplicationStatus.State;
 import io.upm.api.UpgradeSpec.Stage;
+import io.upm.records.capability.OnlineUpgradeCodec;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
 import io.upm.runtime.steps.StepAttempts.Done;
 import io.upm.runtime.steps.StepAttempts.GivenUp;
 import io.upm.runtime.steps.StepAttempts.Running;
-import io.upm.spi.capability.OnlineUpgradeCapability.LinkState;
+import io.upm.runtime.steps.Write;
 import io.upm.spi.capability.OnlineUpgradeCapability.LinkStatus;
+import io.upm.spi.topology.FollowedTopology;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides the phases in which both sets exist: one takes the writes, and the other is fenced and
@@ -47,7 +46,8 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     return switch (status().phase()) {
       case PREPARING_MOVE -> prepareMove();
       case HOLDING ->
-          steps.observed.holdsClients() || steps.age().compareTo(FollowedTopology.FOLLOWER_TIMEOUT) > 0
+          steps.observed.holdsClients()
+                  || steps.age().compareTo(FollowedTopology.FOLLOWER_TIMEOUT) > 0
               ? steps.enter(Phase.FENCING)
               : steps.stay("");
       case FENCING -> handOver();
@@ -72,8 +72,10 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     }
     steps.write(Write.Verb.UPDATE, steps.objects.servingCopy(original));
     boolean wantsMove = !desiredWriter().equals(writer());
-    boolean isFollowing = status().replication() != null && status().replication().state() == State.FOLLOWING;
-    Optional<UpgradeSide> unsettled = Stream.of(original, copy).filter(side -> !side.isSettled()).findFirst();
+    boolean isFollowing =
+        status().replication() != null && status().replication().state() == State.FOLLOWING;
+    Optional<UpgradeSide> unsettled =
+        Stream.of(original, copy).filter(side -> !side.isSettled()).findFirst();
     if (wantsMove && isFollowing && unsettled.isEmpty() && isMoveDue()) {
       return steps.enter(Phase.PREPARING_MOVE);
     }
@@ -82,18 +84,27 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
             .filter(_ -> wantsMove)
             .map(side -> "The writes move once %s is ready.".formatted(side.name()))
             .orElse("");
-    return observeLink(isFollowing || steps.age().toMinutes() > 0 ? FOLLOW_INTERVAL : SHORT_INTERVAL, detail);
+    return observeLink(
+        isFollowing || steps.age().toMinutes() > 0 ? FOLLOW_INTERVAL : SHORT_INTERVAL, detail);
   }
 
   private UpgradeProgressStatus observeLink(Duration interval, String detail) {
     if (writer().primary().isEmpty() || fenced().primary().isEmpty()) {
       UpgradeSide down = writer().primary().isEmpty() ? writer() : fenced();
-      return record(State.UNKNOWN, Optional.empty(), "%s has no ready primary.".formatted(down.name()), detail);
+      return record(
+          State.UNKNOWN,
+          Optional.empty(),
+          "%s has no ready primary.".formatted(down.name()),
+          detail);
     }
-    return switch (steps.run(Action.FOLLOW, fenced(), Optional.of(writer()), /* maxAttempts= */ 1)) {
+    return switch (steps.run(
+        Action.FOLLOW, fenced(), Optional.of(writer()), /* maxAttempts= */ 1)) {
       case Running _ -> steps.stay(detail);
-      case GivenUp failed -> repeatedAfter(interval, record(State.UNKNOWN, Optional.empty(), failed.cause(), detail));
-      case Done done -> repeatedAfter(interval, afterFollow(OnlineUpgradeCodec.decodeLink(done.values()), detail));
+      case GivenUp failed ->
+          repeatedAfter(interval, record(State.UNKNOWN, Optional.empty(), failed.cause(), detail));
+      case Done done ->
+          repeatedAfter(
+              interval, afterFollow(OnlineUpgradeCodec.decodeLink(done.values()), detail));
     };
   }
 
@@ -113,7 +124,8 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
   }
 
   /** The time is that of the call, so that an unchanged observation writes nothing. */
-  private UpgradeProgressStatus record(State state, Optional<Duration> lag, String message, String detail) {
+  private UpgradeProgressStatus record(
+      State state, Optional<Duration> lag, String message, String detail) {
     String time =
         steps.observed.calls().stream()
             .flatMap(call -> Stream.ofNullable(call.getStatus()))
@@ -125,7 +137,10 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
         .with(next ->
             next.replication =
                 new ReplicationStatus(
-                    state, lag.map(Duration::toMillis).orElse(null), message.isEmpty() ? null : message, time));
+                    state,
+                    lag.map(Duration::toMillis).orElse(null),
+                    message.isEmpty() ? null : message,
+                    time));
   }
 
   private boolean isMoveDue() {
@@ -136,20 +151,20 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
   }
 
   private UpgradeProgressStatus prepareMove() {
-    if (desiredWriter().equals(writer()) || writer().primary().isEmpty() || fenced().primary().isEmpty()) {
+    if (desiredWriter().equals(writer())
+        || writer().primary().isEmpty()
+        || fenced().primary().isEmpty()) {
       return steps.enter(Phase.FOLLOWING, next -> next.replication = null);
     }
     return steps.after(
         steps.run(Action.PREPARE, fenced(), Optional.of(writer()), /* maxAttempts= */ 1),
-        _ ->
-            steps.enter(
-                Phase.HOLDING,
-                next -> next.pausedAt = steps.observed.now().toString()),
+        _ -> steps.enter(Phase.HOLDING, next -> next.pausedAt = steps.observed.now().toString()),
         cause -> refuse(Phase.FOLLOWING, cause));
   }
 
   private UpgradeProgressStatus handOver() {
-    return switch (steps.run(Action.HAND_OVER, fenced(), Optional.of(writer()), /* maxAttempts= */ 1)) {
+    return switch (steps.run(
+        Action.HAND_OVER, fenced(), Optional.of(writer()), /* maxAttempts= */ 1)) {
       case Done _ ->
           steps.enter(
               Phase.OPENING,
@@ -172,7 +187,9 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
           draft.replication = null;
           draft.refusal =
               new RefusalStatus(
-                  cause, Conditions.time(steps.observed.now()), steps.upgrade.getMetadata().getGeneration());
+                  cause,
+                  Conditions.time(steps.observed.now()),
+                  steps.upgrade.getMetadata().getGeneration());
         });
   }
 
@@ -187,7 +204,8 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
                 next -> {
                   next.pausedAt = null;
                   if (pausedAt != null) {
-                    next.pauseMillis = Duration.between(Instant.parse(pausedAt), steps.observed.now()).toMillis();
+                    next.pauseMillis =
+                        Duration.between(Instant.parse(pausedAt), steps.observed.now()).toMillis();
                   }
                 }),
         cause -> steps.repeatAfter(Duration.ofSeconds(1), cause));
@@ -205,7 +223,8 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
         steps.run(Action.DETACH, original, Optional.of(copy), UpgradeSteps.MAX_ATTEMPTS),
         _ ->
             steps.after(
-                steps.call("prepare", original, steps.objects.preparation(original), /* maxAttempts= */ 1),
+                steps.call(
+                    "prepare", original, steps.objects.preparation(original), /* maxAttempts= */ 1),
                 _ ->
                     steps.observed.isPrepared()
                         ? steps.enter(Phase.AWAITING_VERSION, next -> next.replication = null)
@@ -224,7 +243,9 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
       return steps.enter(Phase.FINISHING);
     }
     // A new primary needs its own preparation.
-    return wantsFinish() && steps.observed.isPrepared() ? steps.stay("") : steps.enter(Phase.DETACHING);
+    return wantsFinish() && steps.observed.isPrepared()
+        ? steps.stay("")
+        : steps.enter(Phase.DETACHING);
   }
 
   private UpgradeProgressStatus finish() {

@@ -1,21 +1,20 @@
 package io.upm.runtime.upgrade;
 
-import java.util.ArrayList;
-import io.upm.runtime.topology.ClientRoute;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
 import io.upm.api.Names;
-import java.util.Optional;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.runtime.steps.Write;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
 import io.upm.runtime.steps.StepAttempts.Done;
-import io.upm.runtime.steps.StepAttempts.GivenUp;
 import io.upm.runtime.steps.StepAttempts.Running;
 import io.upm.runtime.steps.StepAttempts.State;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.topology.ClientRoute;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides the next step of an Upgrade. {@link DecideCopy} and {@link DecideMove} have the usual
@@ -37,17 +36,20 @@ record DecideUpgradeStep(UpgradeSteps steps) {
    *
    * @param route where the set's clients go, according to the stored status
    */
-  record UpgradeDecision(UpgradeProgressStatus status, List<Write> writes, Optional<ClientRoute> route) {}
+  record UpgradeDecision(
+      UpgradeProgressStatus status, List<Write> writes, Optional<ClientRoute> route) {}
 
   static UpgradeDecision decide(UpgradeObservation observed) {
     var steps = new UpgradeSteps(observed);
     UpgradeProgressStatus next = new DecideUpgradeStep(steps).nextStatus();
-    var writes = new ArrayList<Write>(next.epoch() == steps.status.epoch() ? steps.writes : List.of());
+    var writes =
+        new ArrayList<Write>(next.epoch() == steps.status.epoch() ? steps.writes : List.of());
     // Clients wait during a pause, so old calls are deleted afterwards.
     String current = steps.objects.callPrefix(steps.status.epoch()) + "-";
     observed.calls().stream()
         .filter(call -> !next.phase().pausesWrites() && !steps.status.phase().pausesWrites())
-        .filter(call -> !call.getMetadata().getName().startsWith(current) && !call.isMarkedForDeletion())
+        .filter(call ->
+            !call.getMetadata().getName().startsWith(current) && !call.isMarkedForDeletion())
         .forEach(call -> writes.add(new Write(Write.Verb.DELETE, call)));
     return new UpgradeDecision(new UpgradeReport(observed).complete(next), writes, route(steps));
   }
@@ -121,7 +123,9 @@ record DecideUpgradeStep(UpgradeSteps steps) {
     if (writer.isEmpty() || !phase.pausesWrites()) {
       return steps.giveUp("UnitSet %s doesn't exist.".formatted(lost));
     }
-    return phase == Phase.OPENING ? DecideMove.open(steps, writer.get()) : steps.enter(Phase.OPENING);
+    return phase == Phase.OPENING
+        ? DecideMove.open(steps, writer.get())
+        : steps.enter(Phase.OPENING);
   }
 
   /** The copy's subscriptions use the writer's slots, so it is deleted first. */
@@ -133,11 +137,15 @@ record DecideUpgradeStep(UpgradeSteps steps) {
       return steps.stay("deleting UnitSet " + copy.get().name());
     }
     boolean hasStarted = steps.status.fromVersion() != null;
-    if (!copyWrites() && hasStarted && observed.temporary().set().isEmpty() && !observed.temporary().hasNoData()) {
+    if (!copyWrites()
+        && hasStarted
+        && observed.temporary().set().isEmpty()
+        && !observed.temporary().hasNoData()) {
       return steps.stay("deleting the volumes of " + steps.upgrade.copyName());
     }
     Optional<UpgradeSide> writer =
-        (copyWrites() ? copy : observed.original()).filter(_ -> hasStarted && !steps.upgrade.rehearses());
+        (copyWrites() ? copy : observed.original())
+            .filter(_ -> hasStarted && !steps.upgrade.rehearses());
     return steps.after(
         writer.map(this::cleanUpUnits).orElse(new Done(Map.of(), "")),
         _ -> steps.enter(steps.status.failure() == null ? Phase.SUCCEEDED : Phase.FAILED),
@@ -155,7 +163,8 @@ record DecideUpgradeStep(UpgradeSteps steps) {
   /** Returns the first unit's state that is not done. */
   private State cleanUpUnits(UpgradeSide writer) {
     if (writer.primary().isEmpty()) {
-      return new Running("waiting until %s has a ready primary".formatted(writer.name()), List.of());
+      return new Running(
+          "waiting until %s has a ready primary".formatted(writer.name()), List.of());
     }
     List<State> states =
         IntStream.range(0, writer.spec().units())
@@ -164,10 +173,17 @@ record DecideUpgradeStep(UpgradeSteps steps) {
                     "cleanup" + ordinal,
                     writer,
                     steps.objects.step(
-                        Action.CLEAN_UP, writer, Names.unit(writer.name(), ordinal), Optional.empty(), writer),
+                        Action.CLEAN_UP,
+                        writer,
+                        Names.unit(writer.name(), ordinal),
+                        Optional.empty(),
+                        writer),
                     /* maxAttempts= */ 1))
             .toList();
-    return states.stream().filter(state -> !(state instanceof Done)).findFirst().orElse(states.getFirst());
+    return states.stream()
+        .filter(state -> !(state instanceof Done))
+        .findFirst()
+        .orElse(states.getFirst());
   }
 
   private boolean copyWrites() {

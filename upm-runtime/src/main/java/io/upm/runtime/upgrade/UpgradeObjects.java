@@ -1,28 +1,28 @@
 package io.upm.runtime.upgrade;
 
-import io.upm.api.GrpcCallSpec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Map;
-import io.upm.api.Names;
-import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Objects;
-import java.util.Optional;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.Names;
 import io.upm.api.Owners;
-import io.upm.spi.action.RecoveryActions;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.SetTopologySpec;
-import io.upm.runtime.backup.TemporarySet;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSetSpecBuilder;
 import io.upm.api.Upgrade;
-import io.upm.spi.action.UpgradeActions;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.spi.action.RecoveryActions;
+import io.upm.spi.action.UpgradeActions;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the copy and the calls of an Upgrade. Has no side effects. */
 record UpgradeObjects(Upgrade upgrade) {
@@ -42,7 +42,9 @@ record UpgradeObjects(Upgrade upgrade) {
     return metadata(name).withOwnerReferences(Owners.controller(upgrade)).build();
   }
 
-  /** Returns the copy with the previous version: one unit that runs no jobs, and archives nothing. */
+  /**
+   * Returns the copy with the previous version: one unit that runs no jobs, and archives nothing.
+   */
   UnitSet restoredCopy(UpgradeSide original) {
     return copy(temporarySpec(original).version(upgrade.getStatus().fromVersion()).build());
   }
@@ -62,10 +64,12 @@ record UpgradeObjects(Upgrade upgrade) {
         withNewVersion(temporary.toBuilder())
             .env(
                 temporary.env().stream()
-                    .filter(variable -> !RecoveryActions.TEMPORARY_SERVER.equals(variable.getName()))
+                    .filter(
+                        variable -> !RecoveryActions.TEMPORARY_SERVER.equals(variable.getName()))
                     .toList())
             .units(spec.units())
-            .topology(new SetTopologySpec(Objects.requireNonNull(spec.topology()).mode(), null, null))
+            .topology(
+                new SetTopologySpec(Objects.requireNonNull(spec.topology()).mode(), null, null))
             .backup(spec.backup())
             .podMonitor(spec.podMonitor())
             .deletionProtection(true)
@@ -104,7 +108,12 @@ record UpgradeObjects(Upgrade upgrade) {
   }
 
   /** Returns the call of a step on a unit. Empty while the peer has no primary. */
-  Optional<GrpcCallSpec> step(Action action, UpgradeSide side, String unit, Optional<UpgradeSide> peer, UpgradeSide original) {
+  Optional<GrpcCallSpec> step(
+      Action action,
+      UpgradeSide side,
+      String unit,
+      Optional<UpgradeSide> peer,
+      UpgradeSide original) {
     UpgradeProgressStatus status = upgrade.getStatus();
     ObjectNode parameters =
         JsonNodeFactory.instance
@@ -132,11 +141,16 @@ record UpgradeObjects(Upgrade upgrade) {
 
   /** Returns the call of an action without parameters on the primary. */
   static Optional<GrpcCallSpec> plainCall(String action, UpgradeSide side) {
-    return side.primary().map(unit -> call(action, side, unit, JsonNodeFactory.instance.objectNode(), null));
+    return side.primary()
+        .map(unit -> call(action, side, unit, JsonNodeFactory.instance.objectNode(), null));
   }
 
   private static GrpcCallSpec call(
-      String action, UpgradeSide side, String unit, JsonNode parameters, @Nullable Integer retries) {
+      String action,
+      UpgradeSide side,
+      String unit,
+      JsonNode parameters,
+      @Nullable Integer retries) {
     return new GrpcCallSpec(
         unit,
         side.spec().type(),

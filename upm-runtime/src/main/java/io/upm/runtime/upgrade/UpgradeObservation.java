@@ -1,36 +1,36 @@
 package io.upm.runtime.upgrade;
 
-import io.upm.runtime.engine.ActionSummary;
-import io.upm.api.Backup;
-import io.upm.spi.action.BackupProfile;
-import io.upm.api.BackupStatus;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import io.upm.runtime.engine.Engine;
-import io.upm.runtime.engine.EngineRegistry;
-import io.upm.spi.engine.EngineVersion;
-import io.upm.api.GrpcCall;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
+import io.upm.api.Backup;
+import io.upm.api.BackupStatus;
+import io.upm.api.GrpcCall;
 import io.upm.api.Names;
-import io.upm.operations.planner.NamespaceReader;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.upm.runtime.backup.TemporarySet;
-import io.upm.runtime.topology.TopologyObjects;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitStatus;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.api.UpgradeSpec;
 import io.upm.api.UpgradeProgressStatus.Phase;
+import io.upm.api.UpgradeSpec;
+import io.upm.operations.planner.NamespaceReader;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.engine.ActionSummary;
+import io.upm.runtime.engine.Engine;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.topology.TopologyObjects;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.engine.EngineVersion;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that the next step of an Upgrade depends on.
@@ -70,7 +70,8 @@ record UpgradeObservation(
           engine.supportedVersion(set.toBuilder().version(upgrade.version()).build());
       return new EngineFacts(
           engine.actions().stream().map(ActionSummary::name).collect(Collectors.toSet()),
-          Stream.concat(engine.backupProfile(mode).stream(), engine.backupProfileOfNewSets(mode).stream())
+          Stream.concat(
+                  engine.backupProfile(mode).stream(), engine.backupProfileOfNewSets(mode).stream())
               .map(BackupProfile::action)
               .collect(Collectors.toSet()),
           engine.checks().entrySet().stream()
@@ -93,12 +94,18 @@ record UpgradeObservation(
     UpgradeSpec spec = upgrade.getSpec();
     Phase phase = statusOf(upgrade, now).phase();
     Optional<UpgradeSide> original =
-        cluster.find(UnitSet.class, spec.unitSet()).filter(set -> !set.isMarkedForDeletion()).map(UpgradeSide::new);
+        cluster
+            .find(UnitSet.class, spec.unitSet())
+            .filter(set -> !set.isMarkedForDeletion())
+            .map(UpgradeSide::new);
     TemporarySet temporary =
         phase == Phase.CHECKING || phase == Phase.RESTORING || phase == Phase.CLEANING_UP
             ? TemporarySet.read(cluster, upgrade.copyName())
             : new TemporarySet(
-                cluster.find(UnitSet.class, upgrade.copyName()), Optional.empty(), List.of(), List.of());
+                cluster.find(UnitSet.class, upgrade.copyName()),
+                Optional.empty(),
+                List.of(),
+                List.of());
     Optional<String> prepared =
         switch (phase) {
           case PREPARING -> Optional.of(Names.unit(upgrade.copyName(), 0));
@@ -137,7 +144,11 @@ record UpgradeObservation(
   Optional<UpgradeSide> copy() {
     return temporary
         .set()
-        .filter(set -> upgrade.getMetadata().getUid().equals(set.getMetadata().getLabels().get(Names.LABEL_UPGRADE)))
+        .filter(set ->
+            upgrade
+                .getMetadata()
+                .getUid()
+                .equals(set.getMetadata().getLabels().get(Names.LABEL_UPGRADE)))
         .map(UpgradeSide::new);
   }
 

@@ -1,31 +1,31 @@
 package io.upm.runtime.upgrade;
 
-import io.upm.runtime.kube.Applier;
-import io.upm.runtime.topology.ClientRoute;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
-import java.time.Duration;
-import io.upm.runtime.engine.EngineRegistry;
-import io.upm.runtime.kube.ErrorBarrier;
-import io.upm.runtime.steps.Finalizers;
-import java.time.Instant;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.upm.api.Names;
-import io.upm.operations.planner.NamespaceReader;
-import java.util.Optional;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
-import io.upm.runtime.kube.ReconcilerEnvironment;
-import java.util.Set;
-import io.upm.runtime.kube.StatusWriter;
-import io.upm.runtime.topology.TopologyObjects;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.upm.api.Names;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.runtime.steps.Write;
 import io.upm.api.UpgradeProgressStatus.Phase;
+import io.upm.operations.planner.NamespaceReader;
+import io.upm.runtime.engine.EngineRegistry;
+import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.ReconcilerEnvironment;
+import io.upm.runtime.kube.StatusWriter;
+import io.upm.runtime.steps.Finalizers;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.topology.ClientRoute;
+import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.upgrade.DecideUpgradeStep.UpgradeDecision;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out what {@link DecideUpgradeStep} decides. A running Upgrade polls its objects, so the
@@ -84,7 +84,8 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
         ? UpdateControl.noUpdate()
         : environment
             .metrics()
-            .reconciliation("Upgrade", () -> ErrorBarrier.wrapErrors(live, () -> reconcileOnce(live)));
+            .reconciliation(
+                "Upgrade", () -> ErrorBarrier.wrapErrors(live, () -> reconcileOnce(live)));
   }
 
   private UpdateControl<Upgrade> reconcileOnce(Upgrade live) {
@@ -104,7 +105,8 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
     UpgradeProgressStatus next = act(observed, DecideUpgradeStep.decide(observed));
     UpgradeProgressStatus before = UpgradeObservation.statusOf(live, now);
     if (next.phase() != before.phase()) {
-      LOG.info("Upgrade {}/{}: {}", cluster.namespace(), live.getMetadata().getName(), next.message());
+      LOG.info(
+          "Upgrade {}/{}: {}", cluster.namespace(), live.getMetadata().getName(), next.message());
     }
     return statuses.writeImmediately(live, next, Optional.of(pollInterval(before, next, now)));
   }
@@ -115,13 +117,18 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
         observed.upgrade().getStatus() != null
             && observed.upgrade().getStatus().phase() == Phase.OPENING
             && decision.status().phase() == Phase.FOLLOWING;
-    route(observed, decision.route().map(route -> hasOpened ? new ClientRoute(route.servedBy(), false) : route));
+    route(
+        observed,
+        decision
+            .route()
+            .map(route -> hasOpened ? new ClientRoute(route.servedBy(), false) : route));
     for (Write write : decision.writes()) {
       Optional<String> refusal = write.send(client, applier);
       if (refusal.isPresent() && !isRoutine(write, decision)) {
         return DecideUpgradeStep.refused(observed, refusal.get());
       }
-      refusal.ifPresent(cause -> LOG.warn("Upgrade {}: {}", observed.upgrade().getMetadata().getName(), cause));
+      refusal.ifPresent(
+          cause -> LOG.warn("Upgrade {}: {}", observed.upgrade().getMetadata().getName(), cause));
     }
     return decision.status();
   }
@@ -141,7 +148,8 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
                 side.spec().type(), side.set().getMetadata().getNamespace(), side.name(), route));
   }
 
-  private static Duration pollInterval(UpgradeProgressStatus before, UpgradeProgressStatus next, Instant now) {
+  private static Duration pollInterval(
+      UpgradeProgressStatus before, UpgradeProgressStatus next, Instant now) {
     if (before.epoch() != next.epoch()) {
       return Duration.ZERO;
     }

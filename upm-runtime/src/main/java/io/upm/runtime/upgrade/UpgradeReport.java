@@ -1,17 +1,17 @@
 package io.upm.runtime.upgrade;
 
-import java.util.ArrayList;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import java.util.List;
+import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.api.UpgradeSpec;
-import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeProgressStatus.ReplicationStatus;
 import io.upm.api.UpgradeProgressStatus.ReplicationStatus.State;
+import io.upm.api.UpgradeSpec;
 import io.upm.api.UpgradeSpec.Stage;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Derives the message, the conditions and the way back of an Upgrade. Has no side effects. */
 record UpgradeReport(UpgradeObservation observed) {
@@ -33,7 +33,8 @@ record UpgradeReport(UpgradeObservation observed) {
     return status.with(next -> {
       next.message = message;
       next.conditions =
-          Conditions.merge(status.conditions(), conditions(status, message), generation, observed.now());
+          Conditions.merge(
+              status.conditions(), conditions(status, message), generation, observed.now());
     });
   }
 
@@ -43,7 +44,9 @@ record UpgradeReport(UpgradeObservation observed) {
       return false;
     }
     ReplicationStatus link = status.replication();
-    return status.writer().equals(spec().unitSet()) || link == null || link.state() == State.FOLLOWING;
+    return status.writer().equals(spec().unitSet())
+        || link == null
+        || link.state() == State.FOLLOWING;
   }
 
   private List<DesiredCondition> conditions(UpgradeProgressStatus status, String message) {
@@ -54,14 +57,20 @@ record UpgradeReport(UpgradeObservation observed) {
             || (phase == Phase.FOLLOWING
                 && !upgrade().isMarkedForDeletion()
                 && spec().stage() != Stage.FINISH
-                && status.writer().equals(spec().stage() == Stage.CUTOVER ? upgrade().copyName() : spec().unitSet())
+                && status
+                    .writer()
+                    .equals(
+                        spec().stage() == Stage.CUTOVER ? upgrade().copyName() : spec().unitSet())
                 && status.replication() != null
                 && status.replication().state() == State.FOLLOWING);
     var all = new ArrayList<DesiredCondition>();
     // The lag changes all the time, and would cause an event each time.
     all.add(
         isReached
-            ? DesiredCondition.is(ConditionTypes.READY, "StageReached", "%s takes the writes.".formatted(status.writer()))
+            ? DesiredCondition.is(
+                ConditionTypes.READY,
+                "StageReached",
+                "%s takes the writes.".formatted(status.writer()))
             : DesiredCondition.not(
                 ConditionTypes.READY,
                 phase == Phase.FAILED ? "Failed" : "InProgress",
@@ -86,29 +95,36 @@ record UpgradeReport(UpgradeObservation observed) {
           case PREPARING -> "Preparing the upgrade of " + copy;
           case CONVERTING -> "Upgrading %s to %s".formatted(copy, spec().version());
           case VERIFYING -> "Checking the data of " + copy;
-          case REHEARSED -> "The rehearsal has passed, and %s runs %s".formatted(copy, spec().version());
+          case REHEARSED ->
+              "The rehearsal has passed, and %s runs %s".formatted(copy, spec().version());
           case EXPANDING -> "Giving %s the replicas and backups of %s".formatted(copy, set);
           case FOLLOWING -> describeLink(status, other);
           case PREPARING_MOVE -> "Preparing %s for the writes".formatted(other);
           case HOLDING, FENCING -> "Moving the writes to " + other;
           case OPENING -> "Opening %s for writes".formatted(status.writer());
-          case DETACHING -> "Preparing the upgrade of %s, while %s takes the writes".formatted(set, copy);
+          case DETACHING ->
+              "Preparing the upgrade of %s, while %s takes the writes".formatted(set, copy);
           case AWAITING_VERSION ->
               "Set spec.version of %s to %s%s, which ends the way back"
                   .formatted(
-                      set, spec().version(), spec().image() == null ? "" : " and spec.image to " + spec().image());
-          case FINISHING -> "Upgrading %s to %s, while %s takes the writes".formatted(set, spec().version(), copy);
+                      set,
+                      spec().version(),
+                      spec().image() == null ? "" : " and spec.image to " + spec().image());
+          case FINISHING ->
+              "Upgrading %s to %s, while %s takes the writes"
+                  .formatted(set, spec().version(), copy);
           case CLEANING_UP -> "Cleaning up";
           case SUCCEEDED ->
               upgrade().rehearses()
                   ? "The rehearsal has passed."
                   : "%s runs %s, and takes the writes.".formatted(set, spec().version());
           case FAILED ->
-              "%s. %s".formatted(
-                  Conditions.withoutPeriod(String.valueOf(status.failure())),
-                  status.writer().equals(set)
-                      ? "No data were changed."
-                      : "UnitSet %s has the data, and is kept.".formatted(copy));
+              "%s. %s"
+                  .formatted(
+                      Conditions.withoutPeriod(String.valueOf(status.failure())),
+                      status.writer().equals(set)
+                          ? "No data were changed."
+                          : "UnitSet %s has the data, and is kept.".formatted(copy));
         };
     if (status.message().isEmpty()) {
       return step;
@@ -130,7 +146,8 @@ record UpgradeReport(UpgradeObservation observed) {
             state,
             status.refusal() == null
                 ? ""
-                : " The last attempt has failed: %s.".formatted(Conditions.withoutPeriod(status.refusal().message())));
+                : " The last attempt has failed: %s."
+                    .formatted(Conditions.withoutPeriod(status.refusal().message())));
   }
 
   private Upgrade upgrade() {

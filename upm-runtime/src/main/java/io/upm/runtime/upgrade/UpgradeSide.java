@@ -3,15 +3,16 @@ package io.upm.runtime.upgrade;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import io.upm.operations.operation.HaltedRollout;
 import io.upm.api.Names;
-import java.util.Objects;
-import java.util.Optional;
 import io.upm.api.SyncState;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UnitSetStatus;
 import io.upm.api.UpgradeStatus;
+import io.upm.operations.operation.HaltedRollout;
+import java.util.Objects;
+import java.util.Optional;
+
 /** One of the two UnitSets of an Upgrade, as it was observed. */
 record UpgradeSide(UnitSet set) {
 
@@ -27,19 +28,23 @@ record UpgradeSide(UnitSet set) {
     return status()
         .filter(status -> status.readyUnits() > 0)
         .map(status ->
-            spec().units() == 1 ? Names.unit(name(), 0) : Objects.requireNonNullElse(status.primary(), ""))
+            spec().units() == 1
+                ? Names.unit(name(), 0)
+                : Objects.requireNonNullElse(status.primary(), ""))
         .filter(unit -> !unit.isEmpty());
   }
 
   Optional<String> primaryHost() {
     return primary()
-        .map(unit -> Names.host(unit, Names.headlessService(name()), set.getMetadata().getNamespace()));
+        .map(unit ->
+            Names.host(unit, Names.headlessService(name()), set.getMetadata().getNamespace()));
   }
 
   /** Whether all units are ready, and have the current spec. */
   boolean isSettled() {
     return status()
-        .filter(status -> Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
+        .filter(status ->
+            Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
         .filter(status -> Conditions.isTrue(status.conditions(), ConditionTypes.READY))
         .filter(status -> !Conditions.isTrue(status.conditions(), ConditionTypes.PROGRESSING))
         .filter(status -> status.readyUnits() == spec().units())
@@ -50,7 +55,8 @@ record UpgradeSide(UnitSet set) {
   /** Returns why its current spec is invalid, or its rollout has stopped. */
   Optional<String> halt() {
     return status()
-        .filter(status -> Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
+        .filter(status ->
+            Objects.equals(status.observedGeneration(), set.getMetadata().getGeneration()))
         .flatMap(status ->
             Conditions.find(status.conditions(), ConditionTypes.VALID)
                 .filter(valid -> Conditions.FALSE.equals(valid.getStatus()))

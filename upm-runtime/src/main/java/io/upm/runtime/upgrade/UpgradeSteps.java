@@ -1,28 +1,28 @@
 package io.upm.runtime.upgrade;
 
-import java.util.ArrayList;
-import java.util.function.Consumer;
-import java.time.Duration;
-import java.util.function.Function;
-import io.upm.api.GrpcCallSpec;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import io.upm.runtime.steps.StepAttempts;
-import io.upm.runtime.steps.StepCalls;
-import java.util.stream.Stream;
+import io.upm.api.GrpcCallSpec;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.runtime.steps.Write;
 import io.upm.api.UpgradeProgressStatus.Draft;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
+import io.upm.runtime.steps.StepAttempts;
 import io.upm.runtime.steps.StepAttempts.Done;
 import io.upm.runtime.steps.StepAttempts.GivenUp;
 import io.upm.runtime.steps.StepAttempts.Running;
 import io.upm.runtime.steps.StepAttempts.State;
+import io.upm.runtime.steps.StepCalls;
+import io.upm.runtime.steps.Write;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** What the decisions of an Upgrade's phases share: its calls, its writes and its next status. */
 final class UpgradeSteps {
@@ -88,7 +88,8 @@ final class UpgradeSteps {
         action.name().toLowerCase(Locale.ROOT).replace("_", ""),
         side,
         side.primary()
-            .flatMap(unit -> objects.step(action, side, unit, peer, observed.original().orElse(side))),
+            .flatMap(
+                unit -> objects.step(action, side, unit, peer, observed.original().orElse(side))),
         maxAttempts);
   }
 

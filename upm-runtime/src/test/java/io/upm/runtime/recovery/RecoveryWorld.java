@@ -1,6 +1,5 @@
 package io.upm.runtime.recovery;
 
-import io.upm.runtime.steps.Write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -19,6 +18,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.Write;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.capability.ExportedDump;
 import io.upm.spi.capability.RecoveredData;
@@ -106,8 +106,7 @@ final class RecoveryWorld {
                   GrpcCallSpec.class));
         }
         case UnitSet set ->
-            temporarySet =
-                Optional.of(set).filter(_ -> write.verb() == Write.Verb.CREATE);
+            temporarySet = Optional.of(set).filter(_ -> write.verb() == Write.Verb.CREATE);
         default -> logBackup = Optional.of((Backup) write.object());
       }
     }

@@ -1,19 +1,19 @@
 package io.upm.runtime.upgrade;
 
-import io.upm.runtime.topology.ClientRoute;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import org.junit.jupiter.api.Test;
-import io.upm.api.UnitSet;
-import io.upm.api.UpgradeProgressStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.UnitSet;
+import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
+import io.upm.runtime.topology.ClientRoute;
 import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class DecideUpgradeStepTest {
   private final UpgradeWorld world = new UpgradeWorld(1, "Prepare");
@@ -39,7 +39,9 @@ class DecideUpgradeStepTest {
       UpgradeProgressStatus end = faulty.runUntil(faulty.upgrade::ended);
       IntStream.range(0, 20).forEach(_ -> faulty.step());
 
-      assertThat(end.phase()).as("seed %d", seed).isEqualTo(finishes ? Phase.SUCCEEDED : Phase.FAILED);
+      assertThat(end.phase())
+          .as("seed %d", seed)
+          .isEqualTo(finishes ? Phase.SUCCEEDED : Phase.FAILED);
       assertThat(faulty.sets).containsOnlyKeys("orders");
       assertThat(faulty.servers.get("orders").isFenced).as("seed %d", seed).isFalse();
       assertThat(faulty.servers.get("orders").writes).isEqualTo(faulty.acknowledged);
@@ -61,7 +63,8 @@ class DecideUpgradeStepTest {
     assertThat(world.sets.get("orders-next").getMetadata().getOwnerReferences()).isEmpty();
 
     world.request("Finish");
-    assertThat(world.runUntil(() -> world.status().phase() == Phase.FINISHING).reversible()).isFalse();
+    assertThat(world.runUntil(() -> world.status().phase() == Phase.FINISHING).reversible())
+        .isFalse();
   }
 
   @Test
@@ -70,10 +73,12 @@ class DecideUpgradeStepTest {
     world.refusals.put(Action.HAND_OVER, "A transaction is prepared.");
     world.request("Cutover");
 
-    world.runUntil(() -> world.status().refusal() != null && world.status().phase() == Phase.FOLLOWING);
+    world.runUntil(
+        () -> world.status().refusal() != null && world.status().phase() == Phase.FOLLOWING);
     IntStream.range(0, 15).forEach(_ -> world.step());
 
-    assertThat(world.status().message()).contains("orders takes the writes", "A transaction is prepared.");
+    assertThat(world.status().message())
+        .contains("orders takes the writes", "A transaction is prepared.");
     assertThat(world.actions).containsOnlyOnce(Action.HAND_OVER.id() + " on orders-next-0");
     world.refusals.clear();
     assertThat(world.runUntilReady().refusal()).isNull();
@@ -108,10 +113,12 @@ class DecideUpgradeStepTest {
   @Test
   void aSetWithTheNameOfTheCopyIsLeftAlone() {
     UnitSet other = world.sets.get("orders").copyWith(world.sets.get("orders").getSpec());
-    other.setMetadata(new ObjectMetaBuilder().withName("orders-next").withNamespace("sales").build());
+    other.setMetadata(
+        new ObjectMetaBuilder().withName("orders-next").withNamespace("sales").build());
     world.put(other);
 
-    assertThat(world.runUntil(world.upgrade::ended).failure()).contains("needs the name orders-next");
+    assertThat(world.runUntil(world.upgrade::ended).failure())
+        .contains("needs the name orders-next");
     assertThat(world.sets).containsKey("orders-next");
   }
 
@@ -121,7 +128,8 @@ class DecideUpgradeStepTest {
     world.runUntilReady();
     world.sets.remove("orders");
 
-    assertThat(world.runUntil(world.upgrade::ended).message()).contains("orders-next has the data, and is kept");
+    assertThat(world.runUntil(world.upgrade::ended).message())
+        .contains("orders-next has the data, and is kept");
     assertThat(world.sets).containsKey("orders-next");
   }
 

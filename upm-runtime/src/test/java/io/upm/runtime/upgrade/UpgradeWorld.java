@@ -1,48 +1,48 @@
 package io.upm.runtime.upgrade;
 
-import java.util.ArrayList;
-import io.upm.api.Backup;
-import io.upm.spi.action.BackupProfile;
-import io.upm.runtime.topology.ClientRoute;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
-import java.time.Duration;
-import io.upm.api.GrpcCall;
-import io.upm.api.GrpcCallSpec;
-import io.upm.api.GrpcCallStatus;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.records.capability.OnlineUpgradeCodec;
-import java.util.Optional;
-import io.upm.records.recovery.RecoveryCodec;
-import java.util.Set;
-import java.util.stream.Stream;
-import io.upm.runtime.backup.TemporarySet;
-import io.upm.api.UnitSet;
-import io.upm.api.UnitSetStatus;
-import io.upm.api.Upgrade;
-import io.upm.spi.action.UpgradeActions;
-import io.upm.api.UpgradeProgressStatus;
-import io.upm.api.UpgradeSpec;
-import io.upm.runtime.steps.Write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
+import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
+import io.upm.api.GrpcCallStatus;
+import io.upm.api.UnitSet;
+import io.upm.api.UnitSetStatus;
+import io.upm.api.Upgrade;
+import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
+import io.upm.api.UpgradeSpec;
+import io.upm.records.capability.OnlineUpgradeCodec;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
+import io.upm.records.recovery.RecoveryCodec;
+import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.Write;
+import io.upm.runtime.topology.ClientRoute;
 import io.upm.runtime.upgrade.DecideUpgradeStep.UpgradeDecision;
 import io.upm.runtime.upgrade.UpgradeObservation.EngineFacts;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
 import io.upm.spi.capability.OnlineUpgradeCapability.LinkState;
 import io.upm.spi.capability.OnlineUpgradeCapability.LinkStatus;
 import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * A cluster in memory whose servers keep the capability's promises, and nothing more. With faults,
@@ -149,7 +149,8 @@ final class UpgradeWorld {
         write();
       }
     }
-    if (status().phase() == Phase.AWAITING_VERSION && upgrade.getSpec().stage() == UpgradeSpec.Stage.FINISH) {
+    if (status().phase() == Phase.AWAITING_VERSION
+        && upgrade.getSpec().stage() == UpgradeSpec.Stage.FINISH) {
       UnitSet set = sets.get("orders");
       put(set.copyWith(set.getSpec().toBuilder().version("2.0").build()));
     }
@@ -194,7 +195,11 @@ final class UpgradeWorld {
 
   private GrpcCallStatus run(GrpcCallSpec call) {
     actions.add(call.action() + " on " + call.targetUnit());
-    Action action = Stream.of(Action.values()).filter(one -> one.id().equals(call.action())).findFirst().orElse(null);
+    Action action =
+        Stream.of(Action.values())
+            .filter(one -> one.id().equals(call.action()))
+            .findFirst()
+            .orElse(null);
     if (action == null) {
       return ended(Map.of());
     }
@@ -205,8 +210,11 @@ final class UpgradeWorld {
     Server server = servers.get(name);
     Server peer = servers.get(name.equals("orders") ? "orders-next" : "orders");
     int epoch = call.parameterTree().path("epoch").asInt();
-    boolean needsPeer = Set.of(Action.FOLLOW, Action.PREPARE, Action.HAND_OVER, Action.DETACH).contains(action);
-    if (server == null || server.epoch > epoch || (needsPeer && (peer == null || !server.isFenced))) {
+    boolean needsPeer =
+        Set.of(Action.FOLLOW, Action.PREPARE, Action.HAND_OVER, Action.DETACH).contains(action);
+    if (server == null
+        || server.epoch > epoch
+        || (needsPeer && (peer == null || !server.isFenced))) {
       return ended(RecoveryCodec.encodeRefusal("The step is outdated."));
     }
     if (refusals.containsKey(action)) {
@@ -218,7 +226,10 @@ final class UpgradeWorld {
           case PUBLISH -> OnlineUpgradeCodec.encode(new StartPosition("7", "seven"));
           case FOLLOW ->
               OnlineUpgradeCodec.encode(
-                  new LinkStatus(peer.isFenced ? LinkState.WRITER_FENCED : LinkState.FOLLOWING, Optional.of(Duration.ZERO), ""));
+                  new LinkStatus(
+                      peer.isFenced ? LinkState.WRITER_FENCED : LinkState.FOLLOWING,
+                      Optional.of(Duration.ZERO),
+                      ""));
           case HAND_OVER -> handOver(peer, server, epoch);
           case OPEN -> {
             server.isFenced = false;
@@ -245,7 +256,15 @@ final class UpgradeWorld {
 
   private GrpcCallStatus ended(Map<String, String> values) {
     return JSON.convertValue(
-        Map.of("phase", "Succeeded", "message", "done", "values", values, "completionTime", now.toString()),
+        Map.of(
+            "phase",
+            "Succeeded",
+            "message",
+            "done",
+            "values",
+            values,
+            "completionTime",
+            now.toString()),
         GrpcCallStatus.class);
   }
 
@@ -255,8 +274,13 @@ final class UpgradeWorld {
     return new UpgradeObservation(
         upgrade,
         Optional.ofNullable(sets.get("orders")).map(UpgradeSide::new),
-        new TemporarySet(Optional.ofNullable(sets.get(upgrade.copyName())), Optional.empty(), List.of(), List.of()),
-        Optional.of(new EngineFacts(offered, Set.of("copy"), Map.of("copy", "inspect"), Optional.empty())),
+        new TemporarySet(
+            Optional.ofNullable(sets.get(upgrade.copyName())),
+            Optional.empty(),
+            List.of(),
+            List.of()),
+        Optional.of(
+            new EngineFacts(offered, Set.of("copy"), Map.of("copy", "inspect"), Optional.empty())),
         List.copyOf(calls),
         BACKUPS,
         /* isPrepared= */ true,

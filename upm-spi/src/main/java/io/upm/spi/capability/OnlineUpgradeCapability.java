@@ -5,17 +5,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * An upgrade beside the running version, with a way back. It is experimental.
  *
  * <p>The host restores a copy of the set, and upgrades that. From then on, one of the two sets is
- * the <em>writer</em>, and the other is <em>fenced</em> and follows it. To finish, the host upgrades
- * the original set while it is fenced, moves the writes back, and deletes the copy.
+ * the <em>writer</em>, and the other is <em>fenced</em> and follows it. To finish, the host
+ * upgrades the original set while it is fenced, moves the writes back, and deletes the copy.
  *
- * <p>Each method runs on a primary, and can be repeated after any interruption. A fence must survive
- * a restart and a failover. A server must refuse a step whose {@link UpgradeStep#epoch} is lower than
- * that of its last {@link #fence}, {@link #handOver} or {@link #open}. So a delayed call never
- * creates a second writer.
+ * <p>Each method runs on a primary, and can be repeated after any interruption. A fence must
+ * survive a restart and a failover. A server must refuse a step whose {@link UpgradeStep#epoch} is
+ * lower than that of its last {@link #fence}, {@link #handOver} or {@link #open}. So a delayed call
+ * never creates a second writer.
  *
  * <p>An exception of kind USER is a refusal, which the host reports. It repeats the other failures.
  */
@@ -65,7 +66,9 @@ public non-sealed interface OnlineUpgradeCapability extends Capability {
   /** Runs on the original set, and changes nothing. */
   Findings check(UpgradeStep step, ActionContext context);
 
-  /** Runs on the original set. It refuses what can't be replicated, and keeps all further changes. */
+  /**
+   * Runs on the original set. It refuses what can't be replicated, and keeps all further changes.
+   */
   StartPosition publish(UpgradeStep step, ActionContext context);
 
   /** Fences the upgraded copy, which has the peer's data up to {@link UpgradeStep#position}. */
@@ -87,7 +90,9 @@ public non-sealed interface OnlineUpgradeCapability extends Capability {
   /** Removes the fence. */
   void open(UpgradeStep step, ActionContext context);
 
-  /** Stops following, so that the fenced set can be upgraded. {@link #follow} resumes afterwards. */
+  /**
+   * Stops following, so that the fenced set can be upgraded. {@link #follow} resumes afterwards.
+   */
   void detach(UpgradeStep step, ActionContext context);
 
   /** Runs on each unit of the remaining set, and removes all that the other steps have created. */

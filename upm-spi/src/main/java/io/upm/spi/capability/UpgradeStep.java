@@ -1,10 +1,10 @@
 package io.upm.spi.capability;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import org.jspecify.annotations.Nullable;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The parameters of each step of an {@link OnlineUpgradeCapability}. */
 public record UpgradeStep(

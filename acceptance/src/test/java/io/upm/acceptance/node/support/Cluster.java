@@ -1,6 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import io.upm.api.Names;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -18,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.api.Names;
 import io.upm.testkit.DataSafety;
 import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;

@@ -1,9 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import java.time.Instant;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import static io.upm.acceptance.node.support.UpgradedSet.COPY;
 import static io.upm.acceptance.node.support.UpgradedSet.NAME;
 import static io.upm.acceptance.node.support.UpgradedSet.VERSION;
@@ -11,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Watch;
-import java.util.concurrent.CompletableFuture;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -24,7 +23,8 @@ public abstract class OnlineUpgradeKillScenario {
 
   @Test
   void noKillGivesTwoWritersOrLosesAWrite(@TempDir Path directory) throws Exception {
-    try (var orders = new UpgradedSet("acceptance-upgrade-kills", directory, "wal_level: logical")) {
+    try (var orders =
+        new UpgradedSet("acceptance-upgrade-kills", directory, "wal_level: logical")) {
       killIn(orders, "Publishing", RUNTIME, "Prepare");
       killIn(orders, "Converting", RUNTIME, "Prepare");
       orders.awaitFollowing();
@@ -35,7 +35,11 @@ public abstract class OnlineUpgradeKillScenario {
         for (String phase : List.of("PreparingMove", "Fencing", "Opening")) {
           String writer = toCopy ? NAME : COPY;
           String other = toCopy ? COPY : NAME;
-          killIn(orders, phase, victim.equals(RUNTIME) ? RUNTIME : victim.equals("the writer") ? writer : other, toCopy ? "Cutover" : "Prepare");
+          killIn(
+              orders,
+              phase,
+              victim.equals(RUNTIME) ? RUNTIME : victim.equals("the writer") ? writer : other,
+              toCopy ? "Cutover" : "Prepare");
           orders.cluster.await(
               "the writes move to " + other,
               () -> orders.status().filter(status -> status.writer().equals(other)).isPresent());
@@ -57,21 +61,33 @@ public abstract class OnlineUpgradeKillScenario {
   /** Applies a stage, and returns once the victim has been killed in that phase. */
   private static void killIn(UpgradedSet orders, String phase, String victim, String stage) {
     Cluster cluster = orders.cluster;
-    cluster.await("a runtime leads", () -> cluster.leader().flatMap(pod -> PodProcesses.find(pod, "java").stream().boxed().findFirst()).isPresent());
+    cluster.await(
+        "a runtime leads",
+        () ->
+            cluster
+                .leader()
+                .flatMap(pod -> PodProcesses.find(pod, "java").stream().boxed().findFirst())
+                .isPresent());
     if (!victim.equals(RUNTIME)) {
       cluster.awaitReady(victim, 2);
     }
     Pod pod =
         victim.equals(RUNTIME)
             ? cluster.leader().orElseThrow()
-            : cluster.pod(String.valueOf(Cluster.at(cluster.find("UnitSet", victim).orElseThrow(), "status", "primary"))).orElseThrow();
+            : cluster
+                .pod(
+                    String.valueOf(
+                        Cluster.at(
+                            cluster.find("UnitSet", victim).orElseThrow(), "status", "primary")))
+                .orElseThrow();
     long process = PodProcesses.get(pod, victim.equals(RUNTIME) ? "java" : "postgres");
     var isKilled = new AtomicBoolean();
     try (Watch _ =
         cluster.watch(
             "Upgrade",
             upgrade -> {
-              if (phase.equals(Cluster.at(upgrade, "status", "phase")) && !isKilled.getAndSet(true)) {
+              if (phase.equals(Cluster.at(upgrade, "status", "phase"))
+                  && !isKilled.getAndSet(true)) {
                 ProcessHandle.of(process).ifPresent(ProcessHandle::destroyForcibly);
               }
             })) {
@@ -85,7 +101,8 @@ public abstract class OnlineUpgradeKillScenario {
               .formatted(VERSION, stage));
       cluster.await("the phase " + phase, isKilled::get);
     }
-    System.out.printf("%s: %s was killed in the phase %s.%n", Instant.now(), pod.getMetadata().getName(), phase);
+    System.out.printf(
+        "%s: %s was killed in the phase %s.%n", Instant.now(), pod.getMetadata().getName(), phase);
     if (victim.equals(RUNTIME)) {
       // The same Pod would be in CrashLoopBackOff after a few kills.
       cluster.client.resource(pod).withGracePeriod(0).delete();

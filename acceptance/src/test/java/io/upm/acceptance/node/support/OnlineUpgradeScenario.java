@@ -1,14 +1,14 @@
 package io.upm.acceptance.node.support;
 
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import static io.upm.acceptance.node.support.UpgradedSet.COPY;
 import static io.upm.acceptance.node.support.UpgradedSet.NAME;
 import static io.upm.acceptance.node.support.UpgradedSet.VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The awkward database goes up, back and up again by the commands, while clients write. */
@@ -17,14 +17,16 @@ public abstract class OnlineUpgradeScenario {
 
   @Test
   void everyWriteSurvivesTheWayUpAndBackAndUpAgain(@TempDir Path directory) throws Exception {
-    try (var orders = new UpgradedSet("acceptance-online-upgrade", directory, /* parameters= */ "")) {
+    try (var orders =
+        new UpgradedSet("acceptance-online-upgrade", directory, /* parameters= */ "")) {
       awkward.run("create", orders.tool, NAME);
       assertThat(orders.upgrade("--cutover").expect(1).err()).contains("no running online upgrade");
       assertThat(orders.upgrade("--to", VERSION).expect(1).err())
           .contains("Database awkward", "noting on", "--offline");
       orders.sql("awkward", "ALTER TABLE watched ENABLE TRIGGER noting");
 
-      assertThat(orders.upgrade("--to", VERSION, "--timeout", "15m").expect(0).out()).contains("--cutover");
+      assertThat(orders.upgrade("--to", VERSION, "--timeout", "15m").expect(0).out())
+          .contains("--cutover");
       orders.startClients();
       awkward.run("change", orders.tool, NAME);
       List<String> fingerprint = fingerprint(orders);
@@ -33,13 +35,18 @@ public abstract class OnlineUpgradeScenario {
       orders.sql("shop", "CREATE TEMP TABLE own (id serial PRIMARY KEY)", "DROP TABLE own");
 
       orders.sql("shop", "CREATE ROLE late");
-      assertThat(orders.upgrade("--cutover").expect(1).err()).contains("orders still takes the writes", "role late");
+      assertThat(orders.upgrade("--cutover").expect(1).err())
+          .contains("orders still takes the writes", "role late");
       orders.sql("shop", "DROP ROLE late");
 
       assertThat(orders.move("--cutover").out()).contains("Writes paused for", COPY);
       assertThat(version(orders)).startsWith("17");
       assertThat(fingerprint(orders)).isEqualTo(fingerprint);
-      orders.sql("shop", "INSERT INTO scratch DEFAULT VALUES", "TRUNCATE scratch RESTART IDENTITY", "INSERT INTO scratch VALUES (7)");
+      orders.sql(
+          "shop",
+          "INSERT INTO scratch DEFAULT VALUES",
+          "TRUNCATE scratch RESTART IDENTITY",
+          "INSERT INTO scratch VALUES (7)");
       orders.awaitFollowing();
       assertThat(orders.status().orElseThrow().reversible()).isTrue();
 
@@ -63,16 +70,30 @@ public abstract class OnlineUpgradeScenario {
   private static void aBackupOfTheFencedSetRestoresOpen(UpgradedSet orders) {
     orders.awaitFollowing();
     orders.tool.runInProcess("restore", "restored", "--from", NAME, "--yes").expect(0);
-    orders.tool
-        .connect("", "restored", "--database", "shop", "--command", "INSERT INTO serials DEFAULT VALUES; ALTER TABLE serials ADD extra int")
+    orders
+        .tool
+        .connect(
+            "",
+            "restored",
+            "--database",
+            "shop",
+            "--command",
+            "INSERT INTO serials DEFAULT VALUES; ALTER TABLE serials ADD extra int")
         .expect(0);
     orders.cluster.delete("UnitSet", "restored");
   }
 
   /** The commands' shell follows the writes. A move refreshes the materialized views. */
   private List<String> fingerprint(UpgradedSet orders) {
-    orders.sql("awkward", "SET awkward.is_test = on", "SET TimeZone = 'America/Los_Angeles'", "REFRESH MATERIALIZED VIEW monthly", "REFRESH MATERIALIZED VIEW watching");
-    return awkward.run("fingerprint", orders.tool, NAME).stream().filter(line -> !line.contains("upm_upgrade_")).toList();
+    orders.sql(
+        "awkward",
+        "SET awkward.is_test = on",
+        "SET TimeZone = 'America/Los_Angeles'",
+        "REFRESH MATERIALIZED VIEW monthly",
+        "REFRESH MATERIALIZED VIEW watching");
+    return awkward.run("fingerprint", orders.tool, NAME).stream()
+        .filter(line -> !line.contains("upm_upgrade_"))
+        .toList();
   }
 
   private static String version(UpgradedSet orders) {

@@ -1,11 +1,11 @@
 package io.upm.acceptance.node.support;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rehearsal finds what would fail, keeps its copy on request, and leaves the set alone. */
@@ -18,7 +18,8 @@ public abstract class RehearsalScenario {
    * @param named what the failure names
    * @param remedy the statement that removes the obstacle
    */
-  public record Case(String engine, String from, String to, String obstacle, String named, String remedy) {}
+  public record Case(
+      String engine, String from, String to, String obstacle, String named, String remedy) {}
 
   private final Case upgrade;
 
@@ -34,7 +35,8 @@ public abstract class RehearsalScenario {
       set.sql("shop", upgrade.obstacle());
       String pod = set.cluster.pod(NAME + "-0").orElseThrow().getMetadata().getUid();
 
-      assertThat(run(set, "--to", upgrade.to(), "--rehearse").expect(1).err()).contains(upgrade.named());
+      assertThat(run(set, "--to", upgrade.to(), "--rehearse").expect(1).err())
+          .contains(upgrade.named());
       assertCopyIsGone(set);
 
       set.sql("shop", upgrade.remedy());
@@ -42,14 +44,18 @@ public abstract class RehearsalScenario {
           .contains("The rehearsal has passed", "is kept");
       String copy = set.site.address(COPY + "-readwrite");
       assertThat(set.sqlAt(copy, "shop", "SELECT version()").getFirst()).contains(upgrade.to());
-      assertThat(set.sqlAt(copy, "shop", "DELETE FROM items WHERE id > 600", "SELECT count(*) FROM items")).containsExactly("600");
+      assertThat(
+              set.sqlAt(
+                  copy, "shop", "DELETE FROM items WHERE id > 600", "SELECT count(*) FROM items"))
+          .containsExactly("600");
 
       run(set, "--cancel").expect(0);
       assertCopyIsGone(set);
       assertThat(set.count("items")).isEqualTo(1000);
       assertThat(set.cluster.pod(NAME + "-0").orElseThrow().getMetadata().getUid()).isEqualTo(pod);
 
-      assertThat(run(set, "--to", upgrade.to(), "--offline").expect(0).out()).contains("The rehearsal has passed");
+      assertThat(run(set, "--to", upgrade.to(), "--offline").expect(0).out())
+          .contains("The rehearsal has passed");
       assertThat(set.sql("shop", "SELECT version()").getFirst()).contains(upgrade.to());
       assertThat(set.count("items")).isEqualTo(1000);
     }
@@ -57,14 +63,21 @@ public abstract class RehearsalScenario {
 
   private static void assertCopyIsGone(RecoverableSet set) {
     assertThat(set.cluster.find("UnitSet", COPY)).isEmpty();
-    assertThat(set.cluster.client.persistentVolumeClaims().inNamespace(set.cluster.namespace).list().getItems())
+    assertThat(
+            set.cluster
+                .client
+                .persistentVolumeClaims()
+                .inNamespace(set.cluster.namespace)
+                .list()
+                .getItems())
         .noneMatch(pvc -> pvc.getMetadata().getName().startsWith(COPY));
   }
 
   private static Tool.Result run(RecoverableSet set, String... options) {
     Tool.Result result =
         set.site.tool.runInProcess(
-            "upgrade", Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
+            "upgrade",
+            Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
     System.out.print(result.err() + result.out());
     return result;
   }

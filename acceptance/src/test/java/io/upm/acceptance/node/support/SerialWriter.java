@@ -1,23 +1,24 @@
 package io.upm.acceptance.node.support;
 
-import java.util.Collection;
 import java.sql.Connection;
-import java.time.Duration;
-import java.util.Map;
-import java.sql.SQLException;
-import java.util.function.Supplier;
 import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Inserts rows whose keys come from a sequence, and reconnects after each error. It asks for a
  * writable transaction, as some drivers do, so a read-only default doesn't stop it.
  */
 final class SerialWriter implements AutoCloseable {
-  static final String TABLE = "CREATE TABLE serials (id bigserial PRIMARY KEY, token uuid NOT NULL DEFAULT gen_random_uuid())";
+  static final String TABLE =
+      "CREATE TABLE serials (id bigserial PRIMARY KEY, token uuid NOT NULL DEFAULT gen_random_uuid())";
 
   /** Each is a row's key and its random token, which tells the rows of two writers apart. */
   final Collection<String> acknowledged = new ConcurrentLinkedQueue<>();
@@ -31,12 +32,24 @@ final class SerialWriter implements AutoCloseable {
   SerialWriter(Supplier<String> host, String user, String password, Duration pauseAfterError) {
     var login = new Properties();
     login.putAll(
-        Map.of("user", user, "password", password, "connectTimeout", "1", "socketTimeout", "40", "prepareThreshold", "0"));
+        Map.of(
+            "user",
+            user,
+            "password",
+            password,
+            "connectTimeout",
+            "1",
+            "socketTimeout",
+            "40",
+            "prepareThreshold",
+            "0"));
     thread =
         Thread.ofPlatform()
             .start(() -> {
               while (!isClosed) {
-                try (Connection connection = DriverManager.getConnection("jdbc:postgresql://%s/shop".formatted(host.get()), login)) {
+                try (Connection connection =
+                    DriverManager.getConnection(
+                        "jdbc:postgresql://%s/shop".formatted(host.get()), login)) {
                   write(connection);
                 } catch (SQLException | RuntimeException e) {
                   errors.add(String.valueOf(e.getMessage()));
@@ -51,7 +64,9 @@ final class SerialWriter implements AutoCloseable {
     while (!isClosed) {
       try (var statement = connection.createStatement()) {
         statement.execute("SET TRANSACTION READ WRITE");
-        var row = statement.executeQuery("INSERT INTO serials DEFAULT VALUES RETURNING id || ' ' || token");
+        var row =
+            statement.executeQuery(
+                "INSERT INTO serials DEFAULT VALUES RETURNING id || ' ' || token");
         row.next();
         String written = row.getString(1);
         connection.commit();

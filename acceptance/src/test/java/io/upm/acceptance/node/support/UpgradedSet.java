@@ -1,21 +1,22 @@
 package io.upm.acceptance.node.support;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.time.Duration;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.upm.api.Upgrade;
-import io.upm.api.UpgradeProgressStatus;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.DriverManager;
+import io.upm.api.Upgrade;
+import io.upm.api.UpgradeProgressStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A PostgreSQL 15 set with a pooling proxy, and clients that write through each of its addresses. */
+/**
+ * A PostgreSQL 15 set with a pooling proxy, and clients that write through each of its addresses.
+ */
 final class UpgradedSet implements AutoCloseable {
   static final String NAME = RecoverableSet.NAME;
   static final String COPY = NAME + "-next";
@@ -55,7 +56,12 @@ final class UpgradedSet implements AutoCloseable {
     direct = new SerialWriter(() -> service, "app", PASSWORD, Duration.ofMillis(50));
     writers.addAll(List.of(pooled, direct));
     for (String pod : List.of(NAME + "-0", NAME + "-1", COPY + "-0", COPY + "-1")) {
-      writers.add(new SerialWriter(() -> cluster.podAddress(pod), "postgres", set.site.password(), Duration.ofMillis(700)));
+      writers.add(
+          new SerialWriter(
+              () -> cluster.podAddress(pod),
+              "postgres",
+              set.site.password(),
+              Duration.ofMillis(700)));
     }
     awaitWrites();
   }
@@ -74,7 +80,8 @@ final class UpgradedSet implements AutoCloseable {
   Tool.Result upgrade(String... options) {
     Tool.Result result =
         tool.runInProcess(
-            "upgrade", Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
+            "upgrade",
+            Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
     System.out.print(result.err() + result.out());
     return result;
   }
@@ -91,7 +98,13 @@ final class UpgradedSet implements AutoCloseable {
   }
 
   Optional<UpgradeProgressStatus> status() {
-    return Optional.ofNullable(cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withName(NAME).get())
+    return Optional.ofNullable(
+            cluster
+                .client
+                .resources(Upgrade.class)
+                .inNamespace(cluster.namespace)
+                .withName(NAME)
+                .get())
         .map(Upgrade::getStatus);
   }
 
@@ -114,16 +127,25 @@ final class UpgradedSet implements AutoCloseable {
     var lost = new HashSet<>(acknowledged);
     sql("shop", "SELECT id || ' ' || token FROM serials").forEach(lost::remove);
     assertThat(lost).as("lost writes").isEmpty();
-    assertThat(writers.stream().flatMap(writer -> writer.errors.stream())).noneMatch(error -> error.contains("duplicate key"));
+    assertThat(writers.stream().flatMap(writer -> writer.errors.stream()))
+        .noneMatch(error -> error.contains("duplicate key"));
     System.out.printf("All %d acknowledged writes exist.%n", acknowledged.size());
   }
 
   void assertNothingIsLeft() {
     assertThat(cluster.find("UnitSet", COPY)).isEmpty();
-    assertThat(cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace).list().getItems())
+    assertThat(
+            cluster
+                .client
+                .persistentVolumeClaims()
+                .inNamespace(cluster.namespace)
+                .list()
+                .getItems())
         .noneMatch(pvc -> pvc.getMetadata().getName().startsWith(COPY));
     for (String unit : set.site.unitNames()) {
-      cluster.await(unit + " has no objects of the upgrade", () -> leftovers(cluster.podAddress(unit)).isEmpty());
+      cluster.await(
+          unit + " has no objects of the upgrade",
+          () -> leftovers(cluster.podAddress(unit)).isEmpty());
     }
   }
 

@@ -1,6 +1,5 @@
 package io.upm.host.capability;
 
-import io.upm.spi.capability.OnlineUpgradeCapability;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.records.capability.ImportCodec;
 import io.upm.records.capability.ImportCodec.Step;
@@ -23,6 +22,7 @@ import io.upm.spi.capability.Capability;
 import io.upm.spi.capability.ImportCapability;
 import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.capability.LogArchiveCapability;
+import io.upm.spi.capability.OnlineUpgradeCapability;
 import io.upm.spi.capability.RecoveryCapability;
 import io.upm.spi.capability.RecoveryParameters;
 import io.upm.spi.capability.StandbyCapability;

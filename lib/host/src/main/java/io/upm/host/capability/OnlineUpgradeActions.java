@@ -1,17 +1,17 @@
 package io.upm.host.capability;
 
+import io.upm.records.capability.OnlineUpgradeCodec;
+import io.upm.records.capability.OnlineUpgradeCodec.Action;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
-import java.util.function.Function;
+import io.upm.spi.capability.OnlineUpgradeCapability;
+import io.upm.spi.capability.UpgradeStep;
 import java.util.List;
 import java.util.Map;
-import io.upm.spi.capability.OnlineUpgradeCapability;
-import io.upm.records.capability.OnlineUpgradeCodec;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import io.upm.spi.capability.UpgradeStep;
-import io.upm.records.capability.OnlineUpgradeCodec.Action;
 
 /** Turns an {@link OnlineUpgradeCapability} into the actions that an Upgrade calls. */
 final class OnlineUpgradeActions {
@@ -25,9 +25,8 @@ final class OnlineUpgradeActions {
                 UpgradeStep.class,
                 ActionDescriptor.Engine.RUNNING,
                 "Used by an Upgrade: " + purpose(action),
-                CapabilityActions.<UpgradeStep>withRefusal(
-                    (step, context) ->
-                        new ActionResult("The step is done.", run(upgrade, action, step, context)))))
+                CapabilityActions.<UpgradeStep>withRefusal((step, context) ->
+                    new ActionResult("The step is done.", run(upgrade, action, step, context)))))
         .toList();
   }
 

@@ -1,15 +1,15 @@
 package io.upm.operations.operation;
 
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.upm.api.Upgrade;
-import java.net.HttpURLConnection;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.Upgrade;
 import io.upm.operations.ViewException;
 import io.upm.operations.status.ClusterReader;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +78,8 @@ public final class TargetReader {
   /** A user who may connect needn't be allowed to read Upgrades. */
   private Optional<Upgrade> findUpgrade(String name) {
     try {
-      return Optional.ofNullable(client.resources(Upgrade.class).inNamespace(namespace).withName(name).get());
+      return Optional.ofNullable(
+          client.resources(Upgrade.class).inNamespace(namespace).withName(name).get());
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
         throw e;

@@ -1,34 +1,34 @@
 package io.upm.operations.planner;
 
-import io.upm.operations.EngineCapabilities;
-import io.upm.api.EngineSpec;
-import io.upm.spi.engine.EngineVersion;
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import java.util.Map;
-import io.upm.api.Names;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import io.upm.operations.operation.Patches;
-import java.util.function.Predicate;
-import io.upm.operations.operation.SetEdit;
-import java.util.TreeMap;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.upm.api.EngineSpec;
+import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.Upgrade;
-import io.upm.spi.action.UpgradeActions;
 import io.upm.api.UpgradeProgressStatus;
-import io.upm.api.UpgradeSpec;
-import io.upm.operations.ViewException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeProgressStatus.ReplicationStatus;
+import io.upm.api.UpgradeSpec;
 import io.upm.api.UpgradeSpec.Stage;
+import io.upm.operations.EngineCapabilities;
+import io.upm.operations.ViewException;
+import io.upm.operations.operation.Patches;
+import io.upm.operations.operation.SetEdit;
+import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.capability.Capability.Kind;
+import io.upm.spi.engine.EngineVersion;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Plans the rehearsal of a set's upgrade, and each stage of its online upgrade. */
 public record OnlineUpgradePlanner(SetPlanner sets) {
@@ -56,7 +56,8 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   }
 
   private Optional<Upgrade> find(String name) {
-    return NamespaceReader.ifReadable(() -> sets.cluster().find(Upgrade.class, name)).flatMap(one -> one);
+    return NamespaceReader.ifReadable(() -> sets.cluster().find(Upgrade.class, name))
+        .flatMap(one -> one);
   }
 
   /**
@@ -72,13 +73,15 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
     UnitSetSpec spec = set().effectiveSpec();
     Predicate<KnownEngine> changesSeries =
         engine -> {
-          List<EngineSpec.Series> target = engine.seriesOf(spec.toBuilder().version(version).build()).toList();
+          List<EngineSpec.Series> target =
+              engine.seriesOf(spec.toBuilder().version(version).build()).toList();
           return !target.isEmpty() && !target.equals(engine.seriesOf(spec).toList());
         };
     return EngineVersion.isOlder(spec.version(), version)
         && engine()
             .filter(engine ->
-                engine.spec().actions().stream().anyMatch(action -> action.name().equals(UpgradeActions.PREPARE)))
+                engine.spec().actions().stream()
+                    .anyMatch(action -> action.name().equals(UpgradeActions.PREPARE)))
             .filter(changesSeries)
             .isPresent()
         && !isPreparedFor(version);
@@ -86,7 +89,8 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
 
   public boolean isPreparedFor(String version) {
     return sets.cluster().list(Unit.class, Map.of(Names.LABEL_SET, name())).stream()
-        .anyMatch(unit -> unit.getStatus() != null && version.equals(unit.getStatus().preparedFor()));
+        .anyMatch(
+            unit -> unit.getStatus() != null && version.equals(unit.getStatus().preparedFor()));
   }
 
   /** Plans a rehearsal. One that has ended is deleted first. */
@@ -143,20 +147,24 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   private Upgrade requireMovable(Stage stage) {
     Upgrade upgrade = requireRunning();
     if (set().effectiveSpec().hasVersion(upgrade.getSpec().version())) {
-      throw refused("%s is being upgraded itself, so the upgrade can only be finished.".formatted(name()));
+      throw refused(
+          "%s is being upgraded itself, so the upgrade can only be finished.".formatted(name()));
     }
     UpgradeProgressStatus status = upgrade.getStatus();
     boolean moves = status.writer().equals(name()) == (stage == Stage.CUTOVER);
     boolean cannotFollow =
         status.phase().compareTo(Phase.FOLLOWING) < 0
-            || (status.replication() != null && status.replication().state() != ReplicationStatus.State.FOLLOWING);
+            || (status.replication() != null
+                && status.replication().state() != ReplicationStatus.State.FOLLOWING);
     if (moves && cannotFollow && upgrade.getSpec().stage() != stage) {
       throw refused("The writes can't move yet. " + status.message());
     }
     return upgrade;
   }
 
-  /** Plans the first of the two changes that finish an upgrade. {@link #upgradeSet} is the other. */
+  /**
+   * Plans the first of the two changes that finish an upgrade. {@link #upgradeSet} is the other.
+   */
   public OperationPlan finish() {
     Upgrade upgrade = requireRunning();
     if (upgrade.getSpec().stage() == Stage.PREPARE) {
@@ -174,7 +182,9 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   public OperationPlan upgradeSet() {
     Upgrade upgrade = requireRunning();
     if (upgrade.getStatus().phase() != Phase.AWAITING_VERSION) {
-      throw refused("%s is not prepared for its upgrade. %s".formatted(name(), upgrade.getStatus().message()));
+      throw refused(
+          "%s is not prepared for its upgrade. %s"
+              .formatted(name(), upgrade.getStatus().message()));
     }
     var edit = new SetEdit(set());
     Optional.ofNullable(upgrade.getSpec().image()).ifPresent(edit::image);
@@ -190,7 +200,8 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
       return plan;
     }
     if (set().effectiveSpec().hasVersion(upgrade.getSpec().version())) {
-      throw refused("%s is being upgraded itself, so the upgrade can only be finished.".formatted(name()));
+      throw refused(
+          "%s is being upgraded itself, so the upgrade can only be finished.".formatted(name()));
     }
     return plan.warnIf(
         !upgrade.getStatus().writer().equals(name()),
@@ -208,21 +219,31 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   /** Returns the set's online upgrade, which has a status. */
   public Upgrade requireRunning() {
     return findUpgrade()
-        .filter(upgrade -> !upgrade.ended() && upgrade.getStatus() != null && !upgrade.isMarkedForDeletion())
+        .filter(upgrade ->
+            !upgrade.ended() && upgrade.getStatus() != null && !upgrade.isMarkedForDeletion())
         .orElseThrow(() -> refused("%s has no running online upgrade.".formatted(name())));
   }
 
-  private OperationPlan create(String name, Optional<Upgrade> previous, Goal goal, Stage stage, boolean keep) {
+  private OperationPlan create(
+      String name, Optional<Upgrade> previous, Goal goal, Stage stage, boolean keep) {
     var plan = new OperationPlan();
     if (previous.filter(one -> !one.ended() || !one.getFinalizers().isEmpty()).isPresent()) {
       throw refused(
-          "Upgrade %s to version %s exists. Cancel it first.".formatted(name, previous.get().getSpec().version()));
+          "Upgrade %s to version %s exists. Cancel it first."
+              .formatted(name, previous.get().getSpec().version()));
     }
     previous.ifPresent(ended -> plan.write(ObjectWrite.delete(ended)));
     var upgrade = new Upgrade();
-    upgrade.setMetadata(new ObjectMetaBuilder().withName(name).withNamespace(sets.cluster().namespace()).build());
+    upgrade.setMetadata(
+        new ObjectMetaBuilder().withName(name).withNamespace(sets.cluster().namespace()).build());
     upgrade.setSpec(
-        new UpgradeSpec(name(), goal.version(), goal.image().orElse(null), stage, keep ? true : null, goal.parameters()));
+        new UpgradeSpec(
+            name(),
+            goal.version(),
+            goal.image().orElse(null),
+            stage,
+            keep ? true : null,
+            goal.parameters()));
     return plan.write(ObjectWrite.create(Upgrade.class, upgrade));
   }
 
@@ -235,7 +256,9 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   }
 
   private boolean offersOnline(KnownEngine engine) {
-    return new EngineCapabilities(engine.spec()).of(set().effectiveSpec()).contains(Kind.ONLINE_UPGRADE);
+    return new EngineCapabilities(engine.spec())
+        .of(set().effectiveSpec())
+        .contains(Kind.ONLINE_UPGRADE);
   }
 
   private Optional<KnownEngine> engine() {

@@ -1,6 +1,5 @@
 package io.upm.operations.planner;
 
-import io.upm.operations.status.StatusAssembly;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -19,6 +18,7 @@ import io.upm.operations.operation.SetEdit;
 import io.upm.operations.operation.Target;
 import io.upm.operations.operation.UndrainedSet;
 import io.upm.operations.status.ClusterReader;
+import io.upm.operations.status.StatusAssembly;
 import io.upm.operations.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
@@ -145,7 +145,9 @@ public record SetPlanner(
     plan.write(ObjectWrite.delete(set));
     StatusAssembly.onlineUpgradeWarning(snapshot)
         .ifPresent(running ->
-            plan.refuse(OperationPlan.Reason.STATE, running + " Its copy needs this set's Services and Secrets."));
+            plan.refuse(
+                OperationPlan.Reason.STATE,
+                running + " Its copy needs this set's Services and Secrets."));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion =

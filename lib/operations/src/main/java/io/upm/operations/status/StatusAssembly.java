@@ -303,7 +303,9 @@ public final class StatusAssembly {
         .flatMap(topology -> Stream.ofNullable(topology.getMetadata().getAnnotations()))
         .flatMap(annotations -> Stream.ofNullable(annotations.get(Names.ANNOTATION_SERVED_BY)))
         .findFirst()
-        .map("An online upgrade is running, and UnitSet %s takes the writes. Schema changes are refused until it is finished or cancelled."::formatted);
+        .map(
+            "An online upgrade is running, and UnitSet %s takes the writes. Schema changes are refused until it is finished or cancelled."
+                ::formatted);
   }
 
   private Optional<String> standbyWarning() {

@@ -1,16 +1,16 @@
 package io.upm.records.capability;
 
-import java.util.stream.Collectors;
+import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
+import io.upm.spi.capability.OnlineUpgradeCapability.LinkState;
+import io.upm.spi.capability.OnlineUpgradeCapability.LinkStatus;
+import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
-import io.upm.spi.capability.OnlineUpgradeCapability.LinkState;
-import io.upm.spi.capability.OnlineUpgradeCapability.LinkStatus;
-import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
 
 /** The actions of an online upgrade, and the string values of their results. */
 public final class OnlineUpgradeCodec {

@@ -1,30 +1,30 @@
 package io.upm.cli.change;
 
-import io.upm.cli.support.CliException;
-import java.util.stream.Collectors;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
-import java.time.Duration;
-import io.upm.operations.DurationText;
-import io.upm.cli.support.ExitCodes;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Locale;
-import java.util.Map;
-import com.fasterxml.jackson.databind.node.NullNode;
-import java.util.Objects;
-import io.upm.operations.planner.OnlineUpgradePlanner;
-import io.upm.operations.planner.OperationPlan;
-import java.util.Optional;
-import io.upm.operations.operation.Poller;
-import java.util.function.Predicate;
-import io.upm.operations.operation.SetChangeProgress;
-import java.util.TreeMap;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeSpec.Stage;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.ExitCodes;
+import io.upm.operations.DurationText;
+import io.upm.operations.operation.Poller;
+import io.upm.operations.operation.SetChangeProgress;
+import io.upm.operations.planner.OnlineUpgradePlanner;
 import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
+import io.upm.operations.planner.OperationPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Runs the forms of {@code upm upgrade} that use an Upgrade. The runtime does the work, so each of
@@ -35,7 +35,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   void rehearse(Goal goal, boolean keep) throws InterruptedException {
     Optional<Upgrade> running = planner().findRehearsal().filter(one -> !one.ended());
     if (running.filter(one -> isKept(one) || !goal.isThatOf(one)).isPresent()) {
-      change.runner().confirm("Delete the previous rehearsal and its copy?", planner().cancel(running.get()));
+      change
+          .runner()
+          .confirm("Delete the previous rehearsal and its copy?", planner().cancel(running.get()));
       delete(running.get());
     }
     if (planner().findRehearsal().filter(one -> !one.ended()).isEmpty()) {
@@ -49,9 +51,14 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
     UpgradeProgressStatus status = done.getStatus();
     change.print(
         "The rehearsal has passed. The copy was unavailable for %s, as %s would be in an offline upgrade."
-            .formatted(DurationText.format(Duration.ofSeconds(Objects.requireNonNullElse(status.conversionSeconds(), 0L))), name));
+            .formatted(
+                DurationText.format(
+                    Duration.ofSeconds(Objects.requireNonNullElse(status.conversionSeconds(), 0L))),
+                name));
     status.notes().forEach(note -> change.print("Note: " + note));
-    status.obstacles().forEach(obstacle -> change.print("Obstacle to an online upgrade: " + obstacle));
+    status
+        .obstacles()
+        .forEach(obstacle -> change.print("Obstacle to an online upgrade: " + obstacle));
     if (isKept(done)) {
       change.print(
           "UnitSet %s is kept, with the passwords of %s. To delete it, run: %s"
@@ -94,7 +101,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
         Conditions.isTrue(change.read(name).getStatus().conditions(), ConditionTypes.PROGRESSING);
     if (isRestarting
         && required.entrySet().stream()
-            .allMatch(one -> one.getValue().equals(current.getOrDefault(one.getKey(), NullNode.getInstance()).asText()))) {
+            .allMatch(one ->
+                one.getValue()
+                    .equals(current.getOrDefault(one.getKey(), NullNode.getInstance()).asText()))) {
       return;
     }
     OperationPlan plan = planner().applyRequiredParameters(Instant.now());
@@ -103,7 +112,10 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
         .confirm(
             "An online upgrade needs %s. Set that, and restart the units of %s one at a time?"
                 .formatted(
-                    new TreeMap<>(required).entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")),
+                    new TreeMap<>(required)
+                        .entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(", ")),
                     name),
             plan);
     change.runner().run(plan);
@@ -112,13 +124,17 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   void cutOver() throws InterruptedException {
     move(planner().cutOver(), Stage.PREPARE)
         .ifPresent(_ ->
-            change.print("To return, run: %s%nTo end the way back, run: %s".formatted(command("--rollback"), command("--finish"))));
+            change.print(
+                "To return, run: %s%nTo end the way back, run: %s"
+                    .formatted(command("--rollback"), command("--finish"))));
   }
 
   void rollBack() throws InterruptedException {
     move(planner().rollBack(), Stage.CUTOVER)
         .ifPresent(_ ->
-            change.print("To try again, run: %s%nTo delete the new version, run: %s".formatted(command("--cutover"), command("--cancel"))));
+            change.print(
+                "To try again, run: %s%nTo delete the new version, run: %s"
+                    .formatted(command("--cutover"), command("--cancel"))));
   }
 
   /**
@@ -137,20 +153,23 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
             before,
             one ->
                 one.getStatus().phase() == Phase.FOLLOWING
-                    && (one.getStatus().writer().equals(writer) || one.getStatus().refusal() != null));
+                    && (one.getStatus().writer().equals(writer)
+                        || one.getStatus().refusal() != null));
     UpgradeProgressStatus status = after.getStatus();
     if (!status.writer().equals(writer)) {
       change.runner().run(OnlineUpgradePlanner.stage(after, onFailure));
       throw new CliException(
           ExitCodes.FAILURE,
-          "%s still takes the writes: %s".formatted(status.writer(), Objects.requireNonNull(status.refusal()).message()));
+          "%s still takes the writes: %s"
+              .formatted(status.writer(), Objects.requireNonNull(status.refusal()).message()));
     }
     if (!before.getStatus().writer().equals(writer)) {
       printPause(status);
     }
     change.print(
         "Version %s takes the writes, in UnitSet %s."
-            .formatted(writer.equals(name) ? status.fromVersion() : after.getSpec().version(), writer));
+            .formatted(
+                writer.equals(name) ? status.fromVersion() : after.getSpec().version(), writer));
     return Optional.of(after);
   }
 
@@ -165,7 +184,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
       Upgrade prepared =
           await(
               upgrade,
-              one -> one.getStatus().phase() == Phase.AWAITING_VERSION || one.getStatus().refusal() != null);
+              one ->
+                  one.getStatus().phase() == Phase.AWAITING_VERSION
+                      || one.getStatus().refusal() != null);
       UpgradeProgressStatus.RefusalStatus refusal = prepared.getStatus().refusal();
       if (refusal != null && prepared.getStatus().phase() != Phase.AWAITING_VERSION) {
         change.runner().run(OnlineUpgradePlanner.stage(prepared, Stage.CUTOVER));
@@ -189,8 +210,13 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
             .filter(one -> !onlyRehearsal && !one.ended())
             .or(() -> planner().findRehearsal().filter(one -> !one.ended()))
             .orElseThrow(() ->
-                new CliException(ExitCodes.NOT_FOUND, "%s has no running upgrade or rehearsal".formatted(name)));
-    change.runner().confirm("Delete UnitSet %s with its volumes?".formatted(upgrade.copyName()), planner().cancel(upgrade));
+                new CliException(
+                    ExitCodes.NOT_FOUND, "%s has no running upgrade or rehearsal".formatted(name)));
+    change
+        .runner()
+        .confirm(
+            "Delete UnitSet %s with its volumes?".formatted(upgrade.copyName()),
+            planner().cancel(upgrade));
     if (waits) {
       delete(upgrade);
       change.print("%s is deleted, and %s takes the writes.".formatted(upgrade.copyName(), name));
@@ -205,7 +231,8 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
         statusCommand(upgrade),
         () -> {
           Optional<Upgrade> left = refresh(upgrade);
-          return new Poller.Result<>(true, left.isEmpty(), left.map(OnlineUpgradeAction::progress).orElse(""));
+          return new Poller.Result<>(
+              true, left.isEmpty(), left.map(OnlineUpgradeAction::progress).orElse(""));
         });
   }
 
@@ -220,13 +247,17 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
         statusCommand(upgrade),
         () -> {
           Upgrade now =
-              refresh(upgrade).orElseThrow(() -> new CliException(ExitCodes.FAILURE, "the upgrade was cancelled"));
+              refresh(upgrade)
+                  .orElseThrow(
+                      () -> new CliException(ExitCodes.FAILURE, "the upgrade was cancelled"));
           UpgradeProgressStatus status = now.getStatus();
           if (status != null && status.phase() == Phase.FAILED) {
             throw new CliException(ExitCodes.FAILURE, describeFailure(now));
           }
-          boolean isObserved = status != null && status.observedGeneration() == now.getMetadata().getGeneration();
-          boolean done = (now.ended() && now.getFinalizers().isEmpty()) || (isObserved && isDone.test(now));
+          boolean isObserved =
+              status != null && status.observedGeneration() == now.getMetadata().getGeneration();
+          boolean done =
+              (now.ended() && now.getFinalizers().isEmpty()) || (isObserved && isDone.test(now));
           return new Poller.Result<>(now, done, done ? "" : progress(now));
         });
   }
@@ -236,7 +267,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
     return upgrade.rehearses() || status.obstacles().isEmpty()
         ? status.message()
         : "%s To upgrade with an outage instead, run: %s"
-            .formatted(status.message(), command("--to %s --offline".formatted(upgrade.getSpec().version())));
+            .formatted(
+                status.message(),
+                command("--to %s --offline".formatted(upgrade.getSpec().version())));
   }
 
   private Optional<Upgrade> refresh(Upgrade upgrade) {
@@ -248,7 +281,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   private static String progress(Upgrade upgrade) {
-    return upgrade.getStatus() == null ? "waiting for the UPM runtime" : upgrade.getStatus().message();
+    return upgrade.getStatus() == null
+        ? "waiting for the UPM runtime"
+        : upgrade.getStatus().message();
   }
 
   private static boolean isReady(Upgrade upgrade) {
@@ -257,7 +292,8 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
 
   private void printPause(UpgradeProgressStatus status) {
     Optional.ofNullable(status.pauseMillis())
-        .ifPresent(millis -> change.print(String.format(Locale.ROOT, "Writes paused for %.1f s.", millis / 1000.0)));
+        .ifPresent(millis ->
+            change.print(String.format(Locale.ROOT, "Writes paused for %.1f s.", millis / 1000.0)));
   }
 
   private static String statusCommand(Upgrade upgrade) {
@@ -265,7 +301,8 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   private String command(String options) {
-    return "upm upgrade %s -n %s %s".formatted(name, change.runner().cluster().namespace(), options);
+    return "upm upgrade %s -n %s %s"
+        .formatted(name, change.runner().cluster().namespace(), options);
   }
 
   OnlineUpgradePlanner planner() {

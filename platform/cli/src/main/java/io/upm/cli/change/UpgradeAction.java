@@ -1,30 +1,30 @@
 package io.upm.cli.change;
 
-import io.upm.operations.operation.ActionCall;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.upm.operations.planner.LifecyclePlanner;
-import java.util.Map;
-import io.upm.operations.planner.NamespaceReader;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.operations.planner.OnlineUpgradePlanner;
-import io.upm.operations.operation.Target;
-import io.upm.operations.operation.TargetReader;
-import io.upm.spi.action.UpgradeActions;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.UnitSet;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.operations.DurationText;
+import io.upm.operations.operation.ActionCall;
 import io.upm.operations.operation.Poller;
 import io.upm.operations.operation.SetChangeProgress;
+import io.upm.operations.operation.Target;
+import io.upm.operations.operation.TargetReader;
 import io.upm.operations.operation.UpgradeCheck;
 import io.upm.operations.operation.WaitMessages;
+import io.upm.operations.planner.LifecyclePlanner;
+import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.planner.OnlineUpgradePlanner;
 import io.upm.operations.planner.OperationPlan;
 import io.upm.operations.planner.UpgradePlanner;
+import io.upm.spi.action.UpgradeActions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -91,22 +91,29 @@ record UpgradeAction(SetChange change, String name, String version, Optional<Str
     String call =
         change
             .runner()
-            .create(LifecyclePlanner.runAction(target, planned, /* destructive= */ false), GrpcCall.class)
+            .create(
+                LifecyclePlanner.runAction(target, planned, /* destructive= */ false),
+                GrpcCall.class)
             .getMetadata()
             .getName();
     GrpcCallStatus status =
         change
-            .await("kubectl get grpccall " + call, () -> ActionCall.checkProgress(cluster.require(GrpcCall.class, call)))
+            .await(
+                "kubectl get grpccall " + call,
+                () -> ActionCall.checkProgress(cluster.require(GrpcCall.class, call)))
             .getStatus();
     if (status.phase() != GrpcCallStatus.Phase.SUCCEEDED) {
       throw new CliException(
-          ExitCodes.FAILURE, "nothing was changed, because the preparation has failed: " + status.message());
+          ExitCodes.FAILURE,
+          "nothing was changed, because the preparation has failed: " + status.message());
     }
     change.await(
         "upm status " + name,
         () ->
             new Poller.Result<>(
-                true, new OnlineUpgradePlanner(planner().sets()).isPreparedFor(version), "preparing " + name));
+                true,
+                new OnlineUpgradePlanner(planner().sets()).isPreparedFor(version),
+                "preparing " + name));
   }
 
   /** Leaves the check to the runtime. Consent never replaces a backup that the set can take. */

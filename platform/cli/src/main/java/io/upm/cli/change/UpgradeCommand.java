@@ -1,21 +1,21 @@
 package io.upm.cli.change;
 
-import java.util.ArrayList;
-import io.upm.cli.support.Assignments;
-import java.util.List;
-import io.upm.operations.planner.OnlineUpgradePlanner;
-import java.util.stream.Stream;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.UnitSet;
 import io.upm.api.Upgrade;
-import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.upm.cli.support.Assignments;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.WaitOptions;
+import io.upm.operations.planner.OnlineUpgradePlanner;
+import io.upm.operations.planner.OnlineUpgradePlanner.Goal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +105,9 @@ public final class UpgradeCommand implements Callable<Integer> {
       description = "Parameter of the engine's action prepare-upgrade. Can be repeated.")
   private List<String> parameters = new ArrayList<>();
 
-  @Option(names = "--cutover", description = "Moves the writes of an online upgrade to the new version.")
+  @Option(
+      names = "--cutover",
+      description = "Moves the writes of an online upgrade to the new version.")
   private boolean cutover;
 
   @Option(names = "--rollback", description = "Moves them back, with every write made since.")
@@ -113,7 +115,8 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   @Option(
       names = "--finish",
-      description = "Upgrades the set itself after a cutover, and deletes the copy. This ends the way back.")
+      description =
+          "Upgrades the set itself after a cutover, and deletes the copy. This ends the way back.")
   private boolean finish;
 
   @Option(
@@ -126,10 +129,15 @@ public final class UpgradeCommand implements Callable<Integer> {
     checkUsage();
     try (KubernetesClient client = connection.open()) {
       var change = new SetChange(client, connection.namespace(client), spec.commandLine(), waiting);
-      var online = new OnlineUpgradeAction(change, change.read(name).getMetadata().getName(), waiting.waits());
+      var online =
+          new OnlineUpgradeAction(
+              change, change.read(name).getMetadata().getName(), waiting.waits());
       if (version != null) {
         return upgradeTo(
-            new Goal(version.strip(), Optional.ofNullable(image).map(String::strip), Assignments.flat(parameters)),
+            new Goal(
+                version.strip(),
+                Optional.ofNullable(image).map(String::strip),
+                Assignments.flat(parameters)),
             online);
       }
       if (cutover) {
@@ -147,17 +155,28 @@ public final class UpgradeCommand implements Callable<Integer> {
 
   private void checkUsage() {
     require(
-        Stream.of(version != null, cutover, rollback, finish, cancel).filter(given -> given).count() == 1,
+        Stream.of(version != null, cutover, rollback, finish, cancel).filter(given -> given).count()
+            == 1,
         "give one of --to, --cutover, --rollback, --finish and --cancel");
     require(
         Stream.of(checkOnly, rehearse, offline).filter(given -> given).count() <= 1,
         "give only one of --check, --rehearse and --offline");
     require(
-        version != null || !(checkOnly || offline || keep || image != null || !parameters.isEmpty() || (rehearse && !cancel)),
+        version != null
+            || !(checkOnly
+                || offline
+                || keep
+                || image != null
+                || !parameters.isEmpty()
+                || (rehearse && !cancel)),
         "this option needs --to");
     require(rehearse || !keep, "--keep needs --rehearse");
-    require(waiting.waits() || !checkOnly, "--check waits for its result, so it can't be used with --wait=false");
-    require(waiting.waits() || !offline, "--offline waits for its rehearsal, so it can't be used with --wait=false");
+    require(
+        waiting.waits() || !checkOnly,
+        "--check waits for its result, so it can't be used with --wait=false");
+    require(
+        waiting.waits() || !offline,
+        "--offline waits for its rehearsal, so it can't be used with --wait=false");
   }
 
   private static void require(boolean holds, String message) {
@@ -199,7 +218,8 @@ public final class UpgradeCommand implements Callable<Integer> {
       throw new CliException(
           ExitCodes.FAILURE,
           "an online upgrade restores a copy from the set's backups, but %1$s has no spec.backup. To upgrade in place with an outage, run: upm upgrade %1$s -n %2$s --to %3$s --offline"
-              .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace(), goal.version()));
+              .formatted(
+                  set.getMetadata().getName(), set.getMetadata().getNamespace(), goal.version()));
     }
   }
 

@@ -148,7 +148,12 @@ public final class ConnectCommand extends BaseCommand {
               client
                   .pods()
                   .inNamespace(target.namespace())
-                  .withName(reader.writerOf(reader.refresh(target)).servingUnit().getMetadata().getName()),
+                  .withName(
+                      reader
+                          .writerOf(reader.refresh(target))
+                          .servingUnit()
+                          .getMetadata()
+                          .getName()),
           remotePort,
           spec.commandLine().getErr());
     }

@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql;
 
-import io.upm.plugin.postgresql.online.PostgresOnlineUpgrade;
 import io.upm.plugin.kit.action.DeclaredUsers;
 import io.upm.plugin.kit.activity.AffectedClients;
 import io.upm.plugin.kit.config.RequireTlsDefault;
@@ -30,6 +29,7 @@ import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.importing.PostgresImporter;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
+import io.upm.plugin.postgresql.online.PostgresOnlineUpgrade;
 import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
 import io.upm.plugin.postgresql.provision.DropPostgresDatabase;

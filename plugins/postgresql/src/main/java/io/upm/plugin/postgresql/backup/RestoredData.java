@@ -1,8 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import java.util.HexFormat;
-import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -13,11 +10,13 @@ import io.upm.plugin.postgresql.archive.TimelineHistory;
 import io.upm.plugin.postgresql.archive.UnarchivedWal;
 import io.upm.plugin.postgresql.archive.WalHistory;
 import io.upm.plugin.postgresql.archive.WalReplayPath;
+import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
@@ -27,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -157,7 +157,8 @@ record RestoredData(
     }
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));
     Path upgraded = outputFile.resolveSibling("databases-in-upgrade");
-    statements.add(DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
+    statements.add(
+        DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
     for (String hex : Files.readAllLines(upgraded)) {
       String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
@@ -167,7 +168,8 @@ record RestoredData(
   }
 
   private static void runSingleUser(
-      Path data, String database, List<String> statements, ActionContext context) throws IOException {
+      Path data, String database, List<String> statements, ActionContext context)
+      throws IOException {
     Instance instance = context.instance();
     Map<String, String> configured = SettingsFile.read(PostgresLayout.of(instance).configuration());
     var arguments =

@@ -1,11 +1,12 @@
 package io.upm.plugin.postgresql.importing;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.List;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.Quoted;
 import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
 /** Updates what logical replication doesn't carry: sequences and materialized views. */
 public final class DerivedData {
   private static final int SEQUENCES_PER_QUERY = 200;
@@ -52,5 +53,4 @@ public final class DerivedData {
             """
                 .formatted(ImportedSchema.DATABASE_SETTINGS, view));
   }
-
 }

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
-/** Catalog queries about the objects that an import or an online upgrade replicates. They work from PostgreSQL 12 on. */
+/**
+ * Catalog queries about the objects that an import or an online upgrade replicates. They work from
+ * PostgreSQL 12 on.
+ */
 public final class ImportCatalog {
   /** The schemas of users. */
   static final String SCHEMAS =

@@ -16,8 +16,8 @@ public final class ImportMarker {
   /**
    * Returns whether the target gets all that the source has committed by now, within the timeout.
    */
-  public static boolean awaitCatchUp(SqlSession source, SqlSession target, String name, Duration timeout)
-      throws SQLException {
+  public static boolean awaitCatchUp(
+      SqlSession source, SqlSession target, String name, Duration timeout) throws SQLException {
     long deadline = System.nanoTime() + timeout.toNanos();
     if (ImportCatalog.isTrue(source, "to_regclass('%s.flush') IS NULL".formatted(name))) {
       source.run("CREATE SEQUENCE %s.flush".formatted(name));

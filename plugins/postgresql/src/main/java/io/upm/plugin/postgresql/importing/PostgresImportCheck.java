@@ -11,7 +11,6 @@ import io.upm.plugin.kit.importing.ImportFindings;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.client.LockTable;
 import io.upm.plugin.postgresql.client.OwnerCode;
-import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.instance.Instance;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**

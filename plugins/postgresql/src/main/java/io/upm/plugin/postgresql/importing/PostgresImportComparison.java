@@ -68,8 +68,7 @@ record PostgresImportComparison(
 
   private void takeSnapshots(String table, SqlSession locker, SqlSession source, SqlSession target)
       throws SQLException {
-    TableLocks.runWithLock(
-        locker, table, "LOCK TABLE ONLY %s IN SHARE MODE".formatted(table));
+    TableLocks.runWithLock(locker, table, "LOCK TABLE ONLY %s IN SHARE MODE".formatted(table));
     if (!ImportMarker.awaitCatchUp(source, target, servers.name(), maxPause)) {
       throw new WritePause(maxPause).exceeded("the target to catch up");
     }

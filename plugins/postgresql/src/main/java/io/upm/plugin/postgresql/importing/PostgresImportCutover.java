@@ -10,9 +10,6 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.capability.ImportParameters;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Moves the writes from the source to the target. All slow work is done before the source is

@@ -1,15 +1,16 @@
 package io.upm.plugin.postgresql.importing;
 
-import java.util.ArrayList;
+import static io.upm.plugin.postgresql.importing.ImportCatalog.REPLICATED;
+import static io.upm.plugin.postgresql.importing.ImportCatalog.relations;
+
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.postgresql.client.PostgresFailure;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.upm.plugin.postgresql.client.PostgresFailure;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
-import static io.upm.plugin.postgresql.importing.ImportCatalog.REPLICATED;
-import static io.upm.plugin.postgresql.importing.ImportCatalog.relations;
 
 /** Finds the tables of a database whose changes logical replication can't send or apply. */
 public record ReplicableTables(SqlSession source, ImportFindings findings) {
@@ -86,5 +87,4 @@ public record ReplicableTables(SqlSession source, ImportFindings findings) {
           .filter(_ -> UNDEFINED.contains(e.getSQLState()));
     }
   }
-
 }

@@ -1,9 +1,10 @@
 package io.upm.plugin.postgresql.importing;
 
-import java.time.Duration;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.spi.PluginException;
 import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
+import java.time.Duration;
+
 /** Changes a table that clients are using. */
 public final class TableLocks {
   /** It is longer than deadlock_timeout, after which autovacuum gives way. */
@@ -18,7 +19,8 @@ public final class TableLocks {
    * Begins a transaction with statements that lock a table. Clients queue behind a waiting lock, so
    * it waits only briefly, and lets them through before it tries again.
    */
-  public static void runWithLock(SqlSession source, String table, String statements) throws SQLException {
+  public static void runWithLock(SqlSession source, String table, String statements)
+      throws SQLException {
     for (int attempt = 0; attempt < LOCK_ATTEMPTS; attempt++) {
       try {
         source.run("BEGIN; " + LOCK_TIMEOUT + statements);

@@ -48,7 +48,8 @@ public final class UnvalidatedConstraints {
 
   /** Whether the constraints are saved in that schema, and missing from their tables. */
   public static boolean areRemoved(SqlSession target, String name) throws SQLException {
-    return ImportCatalog.isTrue(target, "to_regclass('%s.constraints') IS NOT NULL".formatted(name));
+    return ImportCatalog.isTrue(
+        target, "to_regclass('%s.constraints') IS NOT NULL".formatted(name));
   }
 
   /** Adds them again, and forgets them. */

@@ -90,17 +90,16 @@ public record RestrictedRole(SqlSession session, String schema) {
   }
 
   static String dropAllStatement(String schemaPattern) {
-    return
-        """
-        DO $$DECLARE one name; BEGIN FOR one IN SELECT rolname FROM pg_roles WHERE rolname ~ '^%s$' LOOP
-          PERFORM pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = one;
-          EXECUTE format('ALTER ROLE %%I NOLOGIN', one);
-          BEGIN
-            EXECUTE format('DROP OWNED BY %%1$I; DROP ROLE %%1$I', one);
-          EXCEPTION WHEN dependent_objects_still_exist THEN NULL;
-          END;
-        END LOOP; END$$
-        """
-            .formatted(PREFIX + schemaPattern);
+    return """
+    DO $$DECLARE one name; BEGIN FOR one IN SELECT rolname FROM pg_roles WHERE rolname ~ '^%s$' LOOP
+      PERFORM pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = one;
+      EXECUTE format('ALTER ROLE %%I NOLOGIN', one);
+      BEGIN
+        EXECUTE format('DROP OWNED BY %%1$I; DROP ROLE %%1$I', one);
+      EXCEPTION WHEN dependent_objects_still_exist THEN NULL;
+      END;
+    END LOOP; END$$
+    """
+        .formatted(PREFIX + schemaPattern);
   }
 }

@@ -1,8 +1,9 @@
 package io.upm.plugin.postgresql.load;
 
-import java.util.List;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * What an online upgrade keeps in a server, and the statements that remove it. A restore runs them
  * too, because a backup may have been taken of a fenced server.

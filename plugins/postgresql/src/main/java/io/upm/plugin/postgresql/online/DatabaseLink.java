@@ -1,22 +1,22 @@
 package io.upm.plugin.postgresql.online;
 
-import io.upm.plugin.postgresql.importing.UnvalidatedConstraints;
-import io.upm.spi.action.ActionContext;
-import java.time.Duration;
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.importing.ImportCatalog;
 import io.upm.plugin.postgresql.importing.ImportMarker;
-import java.util.List;
-import io.upm.plugin.postgresql.load.LoadSettings;
-import java.util.Map;
-import java.util.Optional;
-import io.upm.plugin.postgresql.client.Quoted;
-import io.upm.plugin.postgresql.load.RestrictedRole;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.importing.SubscriptionOwner;
+import io.upm.plugin.postgresql.importing.UnvalidatedConstraints;
+import io.upm.plugin.postgresql.load.LoadSettings;
+import io.upm.plugin.postgresql.load.RestrictedRole;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
+import io.upm.spi.action.ActionContext;
 import io.upm.spi.capability.OnlineUpgradeCapability.LinkState;
 import io.upm.spi.capability.OnlineUpgradeCapability.LinkStatus;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** The logical replication of one database from the writer into the fenced server. */
 record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database) {
@@ -104,7 +104,8 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
 
   /** The schema is frozen, so only the rows are replaced. */
   private void copyAgain(ActionContext context) throws SQLException {
-    context.log("Database %s may have missed changes, so its rows are copied again.".formatted(database));
+    context.log(
+        "Database %s may have missed changes, so its rows are copied again.".formatted(database));
     local().run(UpgradeServer.assignment(database, UpgradeTraces.LINK, "none"));
     unsubscribe(fenced, database);
     // A failover of the writer may have lost these too.
@@ -143,7 +144,8 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
       return;
     }
     local().run("ALTER SUBSCRIPTION %s DISABLE".formatted(name()));
-    String worker = " FROM pg_stat_subscription WHERE pid IS NOT NULL AND subname = '%s'".formatted(name());
+    String worker =
+        " FROM pg_stat_subscription WHERE pid IS NOT NULL AND subname = '%s'".formatted(name());
     while (ImportCatalog.isTrue(local(), "count(pg_terminate_backend(pid, 1000)) > 0" + worker)) {
       local().pause(Duration.ofMillis(10));
     }
@@ -191,7 +193,8 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
     String errors =
         "0".equals(state.get("errors"))
             ? ""
-            : " It has failed %s times, and the log of %s has the errors.".formatted(state.get("errors"), fenced.name());
+            : " It has failed %s times, and the log of %s has the errors."
+                .formatted(state.get("errors"), fenced.name());
     if (!"0".equals(state.get("copying")) || UnvalidatedConstraints.areRemoved(local(), name())) {
       return new LinkStatus(
           LinkState.COPYING,
@@ -217,7 +220,9 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
   private String backlog() throws SQLException {
     return writer
         .maintenance()
-        .value("SELECT pg_size_pretty(pg_current_wal_lsn() - '%s')".formatted(confirmed().orElse("0/0")));
+        .value(
+            "SELECT pg_size_pretty(pg_current_wal_lsn() - '%s')"
+                .formatted(confirmed().orElse("0/0")));
   }
 
   private SqlSession local() throws SQLException {

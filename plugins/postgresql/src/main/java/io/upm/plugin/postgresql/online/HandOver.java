@@ -1,17 +1,18 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.ArrayList;
-import io.upm.plugin.postgresql.importing.DerivedData;
-import java.time.Duration;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.util.List;
-import io.upm.spi.PluginException;
-import java.sql.SQLException;
-import io.upm.spi.capability.UpgradeStep;
 import io.upm.plugin.kit.importing.WritePause;
+import io.upm.plugin.postgresql.importing.DerivedData;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.spi.PluginException;
+import io.upm.spi.capability.UpgradeStep;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * Gives the fenced server all that the writer has. Both are fenced afterwards, and
- * the runtime opens one of them.
+ * Gives the fenced server all that the writer has. Both are fenced afterwards, and the runtime
+ * opens one of them.
  *
  * <p>The reverse slots are created beforehand. They also get the changes that the fenced server
  * applies meanwhile, so the old writer's subscriptions begin at a later position.
@@ -56,7 +57,8 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     new WriteFence(writer).close(step);
     if (ImportCatalog.isTrue(writer.maintenance(), "count(*) > 0 FROM pg_prepared_xacts")) {
       throw PluginException.user(
-          "%s has prepared transactions, which can't move. Commit them or roll them back.".formatted(writer.name()));
+          "%s has prepared transactions, which can't move. Commit them or roll them back."
+              .formatted(writer.name()));
     }
     for (DatabaseLink link : links) {
       String awaited = fenced.name() + " to catch up";

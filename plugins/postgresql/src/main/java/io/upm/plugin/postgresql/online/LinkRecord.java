@@ -42,7 +42,8 @@ sealed interface LinkRecord {
 
   default String text() {
     return switch (this) {
-      case Pending(String publisher, String position) -> String.join(" ", PENDING, publisher, position);
+      case Pending(String publisher, String position) ->
+          String.join(" ", PENDING, publisher, position);
       case Running(String publisher, String own) -> String.join(" ", RUNNING, publisher, own);
     };
   }

@@ -1,22 +1,22 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.ArrayList;
-import io.upm.spi.engine.EngineVersion;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.kit.importing.OmittedData;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.plugin.postgresql.importing.ReplicableTables;
+import io.upm.plugin.postgresql.importing.SubscriptionOwner;
+import io.upm.plugin.postgresql.importing.UnreplicatedData;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
+import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
+import io.upm.spi.capability.UpgradeStep;
+import io.upm.spi.engine.EngineVersion;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.upm.plugin.kit.importing.OmittedData;
-import io.upm.plugin.postgresql.importing.ReplicableTables;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.postgresql.importing.SubscriptionOwner;
 import java.util.TreeMap;
-import io.upm.plugin.postgresql.importing.UnreplicatedData;
-import io.upm.plugin.postgresql.load.UpgradeTraces;
-import io.upm.spi.capability.UpgradeStep;
-import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
 
 /** Finds what logical replication between two versions would lose or break. It commits nothing. */
 record OnlineObstacles(UpgradeServer server, UpgradeStep step) {
@@ -47,12 +47,14 @@ record OnlineObstacles(UpgradeServer server, UpgradeStep step) {
   /** Clients can add such data at any time, so each move of the writes checks for them again. */
   List<String> findUnreplicatedData() throws SQLException {
     var found = new ArrayList<String>();
-    List<String> accepted = List.of(Objects.requireNonNullElse(step.omit(), "").split("[,\\s]+", -1));
+    List<String> accepted =
+        List.of(Objects.requireNonNullElse(step.omit(), "").split("[,\\s]+", -1));
     for (String database : server.databases()) {
       for (OmittedData data : new UnreplicatedData(server.in(database)).find()) {
         boolean isUnlogged = data.kind().equals("unlogged-rows");
         // Security labels are part of the schema, which the physical copy has.
-        if (!data.kind().equals("security-labels") && !(isUnlogged && accepted.contains(data.kind()))) {
+        if (!data.kind().equals("security-labels")
+            && !(isUnlogged && accepted.contains(data.kind()))) {
           found.add(
               inDatabase(
                   database,
@@ -76,12 +78,14 @@ record OnlineObstacles(UpgradeServer server, UpgradeStep step) {
     SqlSession session = server.maintenance();
     String notOurs = " !~ '^%s'".formatted(UpgradeTraces.PREFIX);
     findings.blockFor(
-        ImportCatalog.column(session, "SELECT subname FROM pg_subscription WHERE subname" + notOurs),
+        ImportCatalog.column(
+            session, "SELECT subname FROM pg_subscription WHERE subname" + notOurs),
         "These subscriptions would keep writing to the fenced server: %s.");
     findings.blockFor(
         ImportCatalog.column(
             session,
-            "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical' AND slot_name" + notOurs),
+            "SELECT slot_name FROM pg_replication_slots WHERE slot_type = 'logical' AND slot_name"
+                + notOurs),
         "The consumers of these logical slots would lose their positions: %s.");
     findings.blockFor(
         ImportCatalog.column(
@@ -117,12 +121,16 @@ record OnlineObstacles(UpgradeServer server, UpgradeStep step) {
   }
 
   private boolean isInto18() {
-    return EngineVersion.tryParse(step.version()).filter(version -> version.at(0) >= 18).isPresent();
+    return EngineVersion.tryParse(step.version())
+        .filter(version -> version.at(0) >= 18)
+        .isPresent();
   }
 
   private Map<String, String> missingParameters(int databases) throws SQLException {
     Map<String, String> current =
-        server.maintenance().pairs("SELECT name, setting FROM pg_settings WHERE name ~ '^(max_|wal_level)'");
+        server
+            .maintenance()
+            .pairs("SELECT name, setting FROM pg_settings WHERE name ~ '^(max_|wal_level)'");
     var missing = new TreeMap<String, String>();
     if (!"logical".equals(current.get("wal_level"))) {
       missing.put("wal_level", "logical");

@@ -1,22 +1,23 @@
 package io.upm.plugin.postgresql.online;
 
-import io.upm.spi.action.ActionContext;
-import java.util.ArrayList;
-import java.util.Comparator;
-import io.upm.plugin.postgresql.importing.DerivedData;
-import java.time.Duration;
 import io.upm.plugin.kit.FileWork;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.util.List;
-import java.util.Objects;
-import io.upm.spi.capability.OnlineUpgradeCapability;
-import java.util.Optional;
-import io.upm.spi.PluginException;
 import io.upm.plugin.postgresql.client.PostgresFailure;
-import java.sql.SQLException;
+import io.upm.plugin.postgresql.importing.DerivedData;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.plugin.postgresql.upgrade.UpgradePreparation;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.OnlineUpgradeCapability;
 import io.upm.spi.capability.UpgradeStep;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
 /**
  * Upgrades online: the copy is physical, and each database then follows by logical replication.
  *
@@ -61,13 +62,15 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
           for (String database : local.replicatedDatabases()) {
             SchemaFreeze.of(local, database).guardAndPublishTables();
             context.progress(
-                new ActionContext.Progress(0, 0, "creating a replication slot, which waits for open transactions"));
+                new ActionContext.Progress(
+                    0, 0, "creating a replication slot, which waits for open transactions"));
             local.recreateSlot(database);
           }
           String position = local.maintenance().value("SELECT pg_current_wal_insert_lsn()");
           // A restore reaches its target only if a record follows it.
           new WriteFence(local).recordEpoch(step);
-          return new StartPosition(position, new LinkRecord.Pending(local.timeline(), position).text());
+          return new StartPosition(
+              position, new LinkRecord.Pending(local.timeline(), position).text());
         });
   }
 
@@ -199,7 +202,8 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
           if (!local.isStandby()) {
             local.beginAtOnce(step);
             if (new WriteFence(local).isClosed()) {
-              throw PluginException.user("%s is fenced, so it may lack writes.".formatted(local.name()));
+              throw PluginException.user(
+                  "%s is fenced, so it may lack writes.".formatted(local.name()));
             }
             for (String database : local.databases()) {
               DatabaseLink.unsubscribe(local, database);
@@ -224,7 +228,8 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
         (writer, local) -> {
           if (!new WriteFence(local).isClosed()) {
             throw PluginException.user(
-                "%s is not fenced, so it must not follow %s.".formatted(local.name(), writer.name()));
+                "%s is not fenced, so it must not follow %s."
+                    .formatted(local.name(), writer.name()));
           }
           return work.run(writer, local);
         });

@@ -1,11 +1,12 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.HashSet;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.sql.SQLException;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
 import io.upm.plugin.postgresql.importing.TableLocks;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
+import java.sql.SQLException;
+import java.util.HashSet;
+
 /**
  * Refuses the DDL of one database, because logical replication doesn't carry it. Temporary objects,
  * refreshes and reindexing stay possible. It also adds the {@link WriteFence}'s triggers, which do
@@ -80,12 +81,15 @@ record SchemaFreeze(SqlSession session, String name) {
     }
   }
 
-  /** Drops the triggers one by one, because dropping their function would lock all tables at once. */
+  /**
+   * Drops the triggers one by one, because dropping their function would lock all tables at once.
+   */
   void remove() throws SQLException {
     for (String table :
         ImportCatalog.column(
             session,
-            "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'".formatted(TRIGGER))) {
+            "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'"
+                .formatted(TRIGGER))) {
       TableLocks.runWithLock(
           session, table, "DROP TRIGGER %s ON %s; COMMIT".formatted(TRIGGER, table));
     }

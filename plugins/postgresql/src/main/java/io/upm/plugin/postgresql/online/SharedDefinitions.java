@@ -1,15 +1,16 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.stream.Collectors;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.kit.importing.ImportFindings;
+import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.client.Unlogged;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.spi.PluginException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import io.upm.spi.PluginException;
-import io.upm.plugin.postgresql.client.Quoted;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
-import io.upm.plugin.postgresql.client.Unlogged;
+import java.util.stream.Collectors;
+
 /**
  * Compares what no event trigger can freeze: roles, databases and their settings. It also compares
  * the tables' columns, in case a superuser has bypassed the {@link SchemaFreeze}.
@@ -54,7 +55,8 @@ record SharedDefinitions(UpgradeServer writer, UpgradeServer fenced) {
   /** A proxy's waiting clients can log in only where their verifier has the same salt. */
   void copyPasswords() throws SQLException {
     Map<String, String> current = read(writer.maintenance(), PASSWORDS);
-    for (String role : ImportFindings.differingKeys(current, read(fenced.maintenance(), PASSWORDS))) {
+    for (String role :
+        ImportFindings.differingKeys(current, read(fenced.maintenance(), PASSWORDS))) {
       String verifier = current.getOrDefault(role, "");
       fenced
           .maintenance()

@@ -1,29 +1,30 @@
 package io.upm.plugin.postgresql.online;
 
-import io.upm.spi.action.ActionContext;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import io.upm.spi.instance.Instance;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.upm.spi.instance.Peer;
-import io.upm.spi.PluginException;
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import io.upm.plugin.postgresql.client.Unlogged;
-import io.upm.plugin.postgresql.load.UpgradeTraces;
-import io.upm.spi.capability.UpgradeStep;
 import io.upm.plugin.postgresql.client.VerifiedConninfo;
-import io.upm.plugin.kit.importing.WritePause;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.UpgradeStep;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
 /**
  * The superuser's sessions on one primary, for one step of an upgrade. A session stays open until
  * the step ends, so that no login has to happen while the writes pause.
@@ -138,7 +139,8 @@ final class UpgradeServer implements AutoCloseable {
     String stored = setting(PostgresLogin.MAINTENANCE, UpgradeTraces.EPOCH);
     if (!stored.isEmpty() && Integer.parseInt(stored) > step.epoch()) {
       throw PluginException.user(
-          "Step %d is outdated, because %s has seen step %s.".formatted(step.epoch(), name, stored));
+          "Step %d is outdated, because %s has seen step %s."
+              .formatted(step.epoch(), name, stored));
     }
   }
 
@@ -201,7 +203,8 @@ final class UpgradeServer implements AutoCloseable {
   /** It waits for the transactions that are open. */
   void recreateSlot(String database) throws SQLException {
     dropSlots(objectName(database));
-    in(database).run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", objectName(database));
+    in(database)
+        .run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", objectName(database));
   }
 
   /** Waits until no failover can lose what the server has committed by now. */

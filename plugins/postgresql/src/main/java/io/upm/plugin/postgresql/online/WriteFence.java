@@ -1,14 +1,15 @@
 package io.upm.plugin.postgresql.online;
 
-import java.time.Duration;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.util.List;
+import io.upm.plugin.kit.client.SqlSession;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.spi.capability.UpgradeStep;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
 /**
  * Makes a whole server refuse writes, in one commit. It has three parts, because none stops all:
  *

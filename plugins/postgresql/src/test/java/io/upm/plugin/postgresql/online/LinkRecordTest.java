@@ -1,8 +1,8 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,9 +22,15 @@ class LinkRecordTest {
     "none, 1, 1, 0/A0, true, false"
   })
   void aPromotionALostSlotOrDiscardedChangesMayLeaveAGap(
-      String stored, String publisher, String own, String confirmed, boolean isSubscribed, boolean isGapless) {
+      String stored,
+      String publisher,
+      String own,
+      String confirmed,
+      boolean isSubscribed,
+      boolean isGapless) {
     var now = new LinkRecord.Observed(publisher, own, Optional.ofNullable(confirmed), isSubscribed);
 
-    assertThat(LinkRecord.parse(stored).filter(record -> record.isGapless(now)).isPresent()).isEqualTo(isGapless);
+    assertThat(LinkRecord.parse(stored).filter(record -> record.isGapless(now)).isPresent())
+        .isEqualTo(isGapless);
   }
 }
