@@ -46,7 +46,10 @@ record UpgradeObjects(Upgrade upgrade) {
    * Returns the copy with the previous version: one unit that runs no jobs, and archives nothing.
    */
   UnitSet restoredCopy(UpgradeSide original) {
-    return copy(temporarySpec(original).version(upgrade.getStatus().fromVersion()).build());
+    return copy(
+        temporarySpec(original)
+            .version(Objects.requireNonNull(upgrade.getStatus().fromVersion()))
+            .build());
   }
 
   UnitSet convertedCopy(UpgradeSide original) {
