@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("NullAway") // A missing set is a failure of the test.
 class DecideUpgradeStepTest {
   private final UpgradeWorld world = new UpgradeWorld(1, "Prepare");
 

@@ -48,6 +48,7 @@ import java.util.stream.Stream;
  * A cluster in memory whose servers keep the capability's promises, and nothing more. With faults,
  * calls arrive late or fail halfway, also after their deletion, and the runtime loses its status.
  */
+@SuppressWarnings("NullAway") // A missing server is a failure of the test.
 final class UpgradeWorld {
   private static final JsonMapper JSON = new JsonMapper();
 

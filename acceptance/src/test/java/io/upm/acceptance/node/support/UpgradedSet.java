@@ -27,8 +27,6 @@ final class UpgradedSet implements AutoCloseable {
   final Cluster cluster;
   final Tool tool;
   private final List<SerialWriter> writers = new ArrayList<>();
-  private SerialWriter pooled;
-  private SerialWriter direct;
 
   UpgradedSet(String namespace, Path directory, String parameters) throws IOException {
     set = new RecoverableSet(namespace, "postgresql", 2, directory);
@@ -52,9 +50,9 @@ final class UpgradedSet implements AutoCloseable {
   void startClients() {
     String proxy = set.site.address(NAME + "-proxy-svc");
     String service = set.site.address(NAME + "-readwrite");
-    pooled = new SerialWriter(() -> proxy, "app", PASSWORD, Duration.ofMillis(50));
-    direct = new SerialWriter(() -> service, "app", PASSWORD, Duration.ofMillis(50));
-    writers.addAll(List.of(pooled, direct));
+    for (String host : List.of(proxy, service)) {
+      writers.add(new SerialWriter(() -> host, "app", PASSWORD, Duration.ofMillis(50)));
+    }
     for (String pod : List.of(NAME + "-0", NAME + "-1", COPY + "-0", COPY + "-1")) {
       writers.add(
           new SerialWriter(
@@ -67,11 +65,19 @@ final class UpgradedSet implements AutoCloseable {
   }
 
   Collection<String> errorsBehindProxy() {
-    return pooled.errors;
+    return pooled().errors;
+  }
+
+  private SerialWriter pooled() {
+    return writers.get(0);
+  }
+
+  private SerialWriter direct() {
+    return writers.get(1);
   }
 
   void awaitWrites() {
-    for (SerialWriter writer : List.of(pooled, direct)) {
+    for (SerialWriter writer : List.of(pooled(), direct())) {
       int before = writer.acknowledged.size();
       cluster.await("a client writes", () -> writer.acknowledged.size() > before + 10);
     }
@@ -93,7 +99,7 @@ final class UpgradedSet implements AutoCloseable {
     awaitWrites();
     System.out.printf(
         "%s: no write for %d ms through the proxy, and %d ms through the Service.%n",
-        option, pooled.takeLongestGap().toMillis(), direct.takeLongestGap().toMillis());
+        option, pooled().takeLongestGap().toMillis(), direct().takeLongestGap().toMillis());
     return result;
   }
 

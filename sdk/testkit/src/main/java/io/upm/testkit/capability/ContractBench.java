@@ -83,7 +83,7 @@ final class ContractBench implements AutoCloseable {
   /** Like {@link #emptyUnit}, for a restore's target, whose passwords the backup doesn't have. */
   TestUnit unitWithOtherPasswords(String set) throws Exception {
     TestUnit unit = emptyUnit(set);
-    unit.usePassword("an0ther-" + TestUnit.PASSWORD);
+    unit.usePassword("an0ther-s3cret-to-keep");
     return unit;
   }
 
