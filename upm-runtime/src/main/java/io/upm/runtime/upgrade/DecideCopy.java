@@ -279,7 +279,7 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   }
 
   private UpgradeProgressStatus expand(UpgradeSide copy) {
-    steps.write(Write.Verb.UPDATE, steps.objects.servingCopy(original));
+    steps.write(Write.Verb.UPDATE, steps.objects.servingCopy(original, /* isProtected= */ false));
     return copy.spec().backup() != null && copy.isSettled()
         ? steps.enter(Phase.FOLLOWING)
         : steps.stay(copy.progress());

@@ -70,7 +70,7 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     if (!originalWrites && wantsFinish() && !isConverted() && isMoveDue()) {
       return steps.enter(Phase.DETACHING);
     }
-    steps.write(Write.Verb.UPDATE, steps.objects.servingCopy(original));
+    updateCopy();
     boolean wantsMove = !desiredWriter().equals(writer());
     boolean isFollowing =
         status().replication() != null && status().replication().state() == State.FOLLOWING;
@@ -86,6 +86,12 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
             .orElse("");
     return observeLink(
         isFollowing || steps.age().toMinutes() > 0 ? FOLLOW_INTERVAL : SHORT_INTERVAL, detail);
+  }
+
+  /** Its deletion would lose data only while it takes the writes. */
+  private void updateCopy() {
+    boolean isProtected = writer().equals(copy) || desiredWriter().equals(copy);
+    steps.write(Write.Verb.UPDATE, steps.objects.servingCopy(original, isProtected));
   }
 
   private UpgradeProgressStatus observeLink(Duration interval, String detail) {
@@ -156,6 +162,7 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
         || fenced().primary().isEmpty()) {
       return steps.enter(Phase.FOLLOWING, next -> next.replication = null);
     }
+    updateCopy();
     return steps.after(
         steps.run(Action.PREPARE, fenced(), Optional.of(writer()), /* maxAttempts= */ 1),
         _ -> steps.enter(Phase.HOLDING, next -> next.pausedAt = steps.observed.now().toString()),

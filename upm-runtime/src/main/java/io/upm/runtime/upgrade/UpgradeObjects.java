@@ -60,7 +60,7 @@ record UpgradeObjects(Upgrade upgrade) {
    * Returns the copy that can take the writes. It follows the original's spec, so that a change of
    * that reaches the servers which the clients use.
    */
-  UnitSet servingCopy(UpgradeSide original) {
+  UnitSet servingCopy(UpgradeSide original, boolean isProtected) {
     UnitSetSpec spec = original.spec();
     UnitSetSpec temporary = TemporarySet.specLike(spec);
     return copy(
@@ -75,7 +75,7 @@ record UpgradeObjects(Upgrade upgrade) {
                 new SetTopologySpec(Objects.requireNonNull(spec.topology()).mode(), null, null))
             .backup(spec.backup())
             .podMonitor(spec.podMonitor())
-            .deletionProtection(true)
+            .deletionProtection(isProtected)
             .build());
   }
 

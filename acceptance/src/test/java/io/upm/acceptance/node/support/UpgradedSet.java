@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Upgrade;
@@ -48,7 +49,7 @@ final class UpgradedSet implements AutoCloseable {
 
   /** The superuser also writes to each Pod of both sets, which reveals a second writer. */
   void startClients() {
-    String proxy = set.site.address(NAME + "-proxy-svc");
+    String proxy = set.site.address(NAME + "-proxy-svc") + ":6432";
     String service = set.site.address(NAME + "-readwrite");
     for (String host : List.of(proxy, service)) {
       writers.add(new SerialWriter(() -> host, "app", PASSWORD, Duration.ofMillis(50)));
@@ -163,7 +164,7 @@ final class UpgradedSet implements AutoCloseable {
         SELECT name FROM (SELECT slot_name::text FROM pg_replication_slots UNION SELECT tgname FROM pg_trigger UNION SELECT evtname FROM pg_event_trigger
           UNION SELECT pubname FROM pg_publication UNION SELECT subname FROM pg_subscription UNION SELECT nspname FROM pg_namespace
           UNION SELECT rolname FROM pg_roles UNION SELECT unnest(setconfig) FROM pg_db_role_setting
-          UNION SELECT 'upm.limit of ' || datname FROM pg_database WHERE datconnlimit = 0) n(name) WHERE name ~ 'upm_upgrade|^upm\\.|read_only|array_nulls'
+          UNION SELECT 'upm.limit of ' || datname FROM pg_database WHERE datconnlimit = 0) n(name) WHERE name ~ 'upm_upgrade|^upm\\.limit|read_only|array_nulls'
         """);
   }
 
@@ -172,6 +173,8 @@ final class UpgradedSet implements AutoCloseable {
     for (SerialWriter writer : writers) {
       writer.close();
     }
+    // A failed test may leave a protected copy, which would keep its namespace.
+    cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withTimeout(2, TimeUnit.MINUTES).delete();
     set.close();
   }
 }

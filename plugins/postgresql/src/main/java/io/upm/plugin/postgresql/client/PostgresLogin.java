@@ -16,6 +16,8 @@ public record PostgresLogin(
   /** The database that every server has. */
   public static final String MAINTENANCE = "postgres";
 
+  public static final String LOOPBACK = "127.0.0.1";
+
   public PostgresLogin(String host, int port, String user, Password password, String database) {
     this(host, port, user, password, database, ReportedCas.NONE);
   }
@@ -31,7 +33,7 @@ public record PostgresLogin(
   }
 
   public static PostgresLogin local(Instance instance, String user, Password password) {
-    return new PostgresLogin("127.0.0.1", PostgresEngine.port(instance), user, password);
+    return new PostgresLogin(LOOPBACK, PostgresEngine.port(instance), user, password);
   }
 
   /**

@@ -16,16 +16,16 @@ public final class UpgradeTraces {
   public static final String PREFIX = "upm_upgrade_";
 
   /** The highest epoch that has changed the server's role. The maintenance database has it. */
-  public static final String EPOCH = "upm.epoch";
+  public static final String EPOCH = "upm_upgrade.epoch";
 
   /** When the database was fenced, in seconds since 1970. */
-  public static final String FENCED = "upm.fenced";
+  public static final String FENCED = "upm_upgrade.fenced";
 
   /** The connection limit and the read-only default that the fence has replaced. */
-  public static final String SAVED = "upm.saved";
+  public static final String SAVED = "upm_upgrade.saved";
 
   /** What the database's subscription continues. */
-  public static final String LINK = "upm.link";
+  public static final String LINK = "upm_upgrade.link";
 
   /** Selects a row if the server takes part in an upgrade. */
   public static final String FIND =

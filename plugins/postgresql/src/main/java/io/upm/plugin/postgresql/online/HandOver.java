@@ -29,7 +29,7 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     definitions.requireSameGlobals();
     definitions.requireSameTables();
     requireNoUnreplicatedData();
-    List<DatabaseLink> links = completeLinks();
+    List<DatabaseLink> links = completeLinks(fenced.replicatedDatabases());
     for (DatabaseLink link : links) {
       DerivedData.refreshViews(writer.in(link.database()), fenced.in(link.database()));
       fenced.recreateSlot(link.database());
@@ -47,9 +47,10 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
   }
 
   void run() throws SQLException {
-    List<DatabaseLink> links = completeLinks();
-    // This opens the writer's remaining sessions.
-    requireNoUnreplicatedData();
+    List<DatabaseLink> links = completeLinks(fenced.linkedDatabases());
+    for (String database : writer.databasesOfClients()) {
+      writer.in(database);
+    }
     writer.begin(step);
     var pause = new WritePause(MAX_PAUSE, "Try again when the load is lower.");
     writer.within(MAX_PAUSE.plusSeconds(1));
@@ -87,9 +88,9 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     }
   }
 
-  private List<DatabaseLink> completeLinks() throws SQLException {
+  private List<DatabaseLink> completeLinks(List<String> databases) throws SQLException {
     var links = new ArrayList<DatabaseLink>();
-    for (String database : fenced.replicatedDatabases()) {
+    for (String database : databases) {
       var link = new DatabaseLink(writer, fenced, database);
       if (!link.isComplete()) {
         throw PluginException.user(

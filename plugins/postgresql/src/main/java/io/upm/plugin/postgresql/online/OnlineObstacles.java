@@ -49,7 +49,7 @@ record OnlineObstacles(UpgradeServer server, UpgradeStep step) {
     var found = new ArrayList<String>();
     List<String> accepted =
         List.of(Objects.requireNonNullElse(step.omit(), "").split("[,\\s]+", -1));
-    for (String database : server.databases()) {
+    for (String database : server.databasesOfClients()) {
       for (OmittedData data : new UnreplicatedData(server.in(database)).find()) {
         boolean isUnlogged = data.kind().equals("unlogged-rows");
         // Security labels are part of the schema, which the physical copy has.

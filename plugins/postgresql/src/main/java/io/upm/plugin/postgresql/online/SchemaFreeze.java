@@ -15,7 +15,10 @@ import java.util.HashSet;
 record SchemaFreeze(SqlSession session, String name) {
   private static final String TRIGGER = UpgradeTraces.PREFIX + "fence";
 
-  /** An index that is built concurrently would stay behind if it were refused at its end. */
+  /**
+   * A proxy installs its own objects on each primary. An index that is built concurrently would stay
+   * behind if it were refused at its end.
+   */
   private static final String FUNCTIONS =
       """
       CREATE SCHEMA %1$s;
@@ -27,6 +30,7 @@ record SchemaFreeze(SqlSession session, String name) {
       DECLARE is_refused boolean;
       BEGIN
         IF current_setting('%2$s', true) = 'on' OR tg_tag IN ('REFRESH MATERIALIZED VIEW', 'REINDEX') THEN RETURN; END IF;
+        IF current_setting('is_superuser')::bool AND current_query() ~ '\\mupm_(pgbouncer|pooler_|standby_pooler)' THEN RETURN; END IF;
         IF tg_event = 'ddl_command_start' THEN
           is_refused := current_query() ~* '(create|drop)\\s+(unique\\s+)?index\\s+concurrently';
         ELSIF tg_event = 'sql_drop' THEN

@@ -28,7 +28,7 @@ record SharedDefinitions(UpgradeServer writer, UpgradeServer fenced) {
       UNION ALL SELECT 'database ' || datname, datdba::regrole::text FROM pg_database WHERE datname <> 'template0'
       UNION ALL SELECT concat_ws(' ', 'setting', split_part(s, '=', 1), 'of role ' || rolname, 'in database ' || datname), translate(s, '" ', '')
         FROM pg_db_role_setting LEFT JOIN pg_roles r ON r.oid = setrole LEFT JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) s
-        WHERE CASE WHEN setrole = 0 THEN s !~ '^(upm\\.|default_transaction_read_only=)' ELSE rolname <> current_user AND %1$s END
+        WHERE CASE WHEN setrole = 0 THEN s !~ '^(upm_upgrade\\.|default_transaction_read_only=)' ELSE rolname <> current_user AND %1$s END
       """
           .formatted(OWN_ROLES);
 

@@ -34,7 +34,7 @@ final class UpgradeServer implements AutoCloseable {
   static final Duration UNLIMITED = Duration.ofDays(20);
 
   /** Lets a session run DDL despite the {@link SchemaFreeze}. */
-  static final String OWN_SESSION = "upm.upgrading";
+  static final String OWN_SESSION = "upm_upgrade.own_session";
 
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -93,7 +93,11 @@ final class UpgradeServer implements AutoCloseable {
   SqlSession in(String database) throws SQLException {
     PostgresSession session = sessions.get(database);
     if (session == null) {
-      session = PostgresSession.open(login.withDatabase(database), LOGIN_TIMEOUT);
+      // Clients wait for these logins, so the loopback interface gets no TLS handshake.
+      session =
+          login.host().equals(PostgresLogin.LOOPBACK)
+              ? PostgresSession.openForMonitoring(login.withDatabase(database), LOGIN_TIMEOUT)
+              : PostgresSession.open(login.withDatabase(database), LOGIN_TIMEOUT);
       sessions.put(database, session);
       session.prepareForDdl();
       session.run(Unlogged.NO_SAMPLING + SETTINGS);
@@ -168,6 +172,13 @@ final class UpgradeServer implements AutoCloseable {
         "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY datname");
   }
 
+  /** An empty template1 has no clients. */
+  List<String> databasesOfClients() throws SQLException {
+    return ImportCatalog.column(
+        maintenance(),
+        "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND (datname <> 'template1' OR oid IN (SELECT datoid FROM pg_replication_slots)) ORDER BY datname");
+  }
+
   /** Returns the databases with data. Each needs a slot and a worker, so the others get none. */
   List<String> replicatedDatabases() throws SQLException {
     var found = new ArrayList<String>();
@@ -179,6 +190,14 @@ final class UpgradeServer implements AutoCloseable {
       }
     }
     return found;
+  }
+
+  /** Like {@link #replicatedDatabases} for a fenced server, without a login to each database. */
+  List<String> linkedDatabases() throws SQLException {
+    return ImportCatalog.column(
+        maintenance(),
+        "SELECT datname FROM pg_database d WHERE %s IS NOT NULL ORDER BY datname"
+            .formatted(UpgradeTraces.setting(UpgradeTraces.LINK)));
   }
 
   /** Returns the name of a database's schema, publication, slot and subscription. */
