@@ -1,21 +1,23 @@
 package io.upm.acceptance.node.support;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.time.Duration;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import io.upm.api.Upgrade;
-import io.upm.api.UpgradeProgressStatus;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.DriverManager;
+import io.upm.api.Upgrade;
+import io.upm.api.UpgradeProgressStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** A PostgreSQL 15 set with a pooling proxy, and clients that write through each of its addresses. */
+/**
+ * A PostgreSQL 15 set with a pooling proxy, and clients that write through each of its addresses.
+ */
 final class UpgradedSet implements AutoCloseable {
   static final String NAME = RecoverableSet.NAME;
   static final String COPY = NAME + "-next";
@@ -26,8 +28,6 @@ final class UpgradedSet implements AutoCloseable {
   final Cluster cluster;
   final Tool tool;
   private final List<SerialWriter> writers = new ArrayList<>();
-  private SerialWriter pooled;
-  private SerialWriter direct;
 
   UpgradedSet(String namespace, Path directory, String parameters) throws IOException {
     set = new RecoverableSet(namespace, "postgresql", 2, directory);
@@ -49,23 +49,36 @@ final class UpgradedSet implements AutoCloseable {
 
   /** The superuser also writes to each Pod of both sets, which reveals a second writer. */
   void startClients() {
-    String proxy = set.site.address(NAME + "-proxy-svc");
+    String proxy = set.site.address(NAME + "-proxy-svc") + ":6432";
     String service = set.site.address(NAME + "-readwrite");
-    pooled = new SerialWriter(() -> proxy, "app", PASSWORD, Duration.ofMillis(50));
-    direct = new SerialWriter(() -> service, "app", PASSWORD, Duration.ofMillis(50));
-    writers.addAll(List.of(pooled, direct));
+    for (String host : List.of(proxy, service)) {
+      writers.add(new SerialWriter(() -> host, "app", PASSWORD, Duration.ofMillis(50)));
+    }
     for (String pod : List.of(NAME + "-0", NAME + "-1", COPY + "-0", COPY + "-1")) {
-      writers.add(new SerialWriter(() -> cluster.podAddress(pod), "postgres", set.site.password(), Duration.ofMillis(700)));
+      writers.add(
+          new SerialWriter(
+              () -> cluster.podAddress(pod),
+              "postgres",
+              set.site.password(),
+              Duration.ofMillis(700)));
     }
     awaitWrites();
   }
 
   Collection<String> errorsBehindProxy() {
-    return pooled.errors;
+    return pooled().errors;
+  }
+
+  private SerialWriter pooled() {
+    return writers.get(0);
+  }
+
+  private SerialWriter direct() {
+    return writers.get(1);
   }
 
   void awaitWrites() {
-    for (SerialWriter writer : List.of(pooled, direct)) {
+    for (SerialWriter writer : List.of(pooled(), direct())) {
       int before = writer.acknowledged.size();
       cluster.await("a client writes", () -> writer.acknowledged.size() > before + 10);
     }
@@ -74,7 +87,8 @@ final class UpgradedSet implements AutoCloseable {
   Tool.Result upgrade(String... options) {
     Tool.Result result =
         tool.runInProcess(
-            "upgrade", Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
+            "upgrade",
+            Stream.concat(Stream.of(NAME, "--yes"), Stream.of(options)).toArray(String[]::new));
     System.out.print(result.err() + result.out());
     return result;
   }
@@ -86,12 +100,18 @@ final class UpgradedSet implements AutoCloseable {
     awaitWrites();
     System.out.printf(
         "%s: no write for %d ms through the proxy, and %d ms through the Service.%n",
-        option, pooled.takeLongestGap().toMillis(), direct.takeLongestGap().toMillis());
+        option, pooled().takeLongestGap().toMillis(), direct().takeLongestGap().toMillis());
     return result;
   }
 
   Optional<UpgradeProgressStatus> status() {
-    return Optional.ofNullable(cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withName(NAME).get())
+    return Optional.ofNullable(
+            cluster
+                .client
+                .resources(Upgrade.class)
+                .inNamespace(cluster.namespace)
+                .withName(NAME)
+                .get())
         .map(Upgrade::getStatus);
   }
 
@@ -114,16 +134,25 @@ final class UpgradedSet implements AutoCloseable {
     var lost = new HashSet<>(acknowledged);
     sql("shop", "SELECT id || ' ' || token FROM serials").forEach(lost::remove);
     assertThat(lost).as("lost writes").isEmpty();
-    assertThat(writers.stream().flatMap(writer -> writer.errors.stream())).noneMatch(error -> error.contains("duplicate key"));
+    assertThat(writers.stream().flatMap(writer -> writer.errors.stream()))
+        .noneMatch(error -> error.contains("duplicate key"));
     System.out.printf("All %d acknowledged writes exist.%n", acknowledged.size());
   }
 
   void assertNothingIsLeft() {
     assertThat(cluster.find("UnitSet", COPY)).isEmpty();
-    assertThat(cluster.client.persistentVolumeClaims().inNamespace(cluster.namespace).list().getItems())
+    assertThat(
+            cluster
+                .client
+                .persistentVolumeClaims()
+                .inNamespace(cluster.namespace)
+                .list()
+                .getItems())
         .noneMatch(pvc -> pvc.getMetadata().getName().startsWith(COPY));
     for (String unit : set.site.unitNames()) {
-      cluster.await(unit + " has no objects of the upgrade", () -> leftovers(cluster.podAddress(unit)).isEmpty());
+      cluster.await(
+          unit + " has no objects of the upgrade",
+          () -> leftovers(cluster.podAddress(unit)).isEmpty());
     }
   }
 
@@ -135,7 +164,7 @@ final class UpgradedSet implements AutoCloseable {
         SELECT name FROM (SELECT slot_name::text FROM pg_replication_slots UNION SELECT tgname FROM pg_trigger UNION SELECT evtname FROM pg_event_trigger
           UNION SELECT pubname FROM pg_publication UNION SELECT subname FROM pg_subscription UNION SELECT nspname FROM pg_namespace
           UNION SELECT rolname FROM pg_roles UNION SELECT unnest(setconfig) FROM pg_db_role_setting
-          UNION SELECT 'upm.limit of ' || datname FROM pg_database WHERE datconnlimit = 0) n(name) WHERE name ~ 'upm_upgrade|^upm\\.|read_only|array_nulls'
+          UNION SELECT 'upm.limit of ' || datname FROM pg_database WHERE datconnlimit = 0) n(name) WHERE name ~ 'upm_upgrade|^upm\\.limit|read_only|array_nulls'
         """);
   }
 
@@ -144,6 +173,8 @@ final class UpgradedSet implements AutoCloseable {
     for (SerialWriter writer : writers) {
       writer.close();
     }
+    // A failed test may leave a protected copy, which would keep its namespace.
+    cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withTimeout(2, TimeUnit.MINUTES).delete();
     set.close();
   }
 }

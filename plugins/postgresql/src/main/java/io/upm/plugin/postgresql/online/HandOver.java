@@ -1,17 +1,18 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.ArrayList;
-import io.upm.plugin.postgresql.importing.DerivedData;
-import java.time.Duration;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.util.List;
-import io.upm.spi.PluginException;
-import java.sql.SQLException;
-import io.upm.spi.capability.UpgradeStep;
 import io.upm.plugin.kit.importing.WritePause;
+import io.upm.plugin.postgresql.importing.DerivedData;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.spi.PluginException;
+import io.upm.spi.capability.UpgradeStep;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * Gives the fenced server all that the writer has. Both are fenced afterwards, and
- * the runtime opens one of them.
+ * Gives the fenced server all that the writer has. Both are fenced afterwards, and the runtime
+ * opens one of them.
  *
  * <p>The reverse slots are created beforehand. They also get the changes that the fenced server
  * applies meanwhile, so the old writer's subscriptions begin at a later position.
@@ -28,7 +29,7 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     definitions.requireSameGlobals();
     definitions.requireSameTables();
     requireNoUnreplicatedData();
-    List<DatabaseLink> links = completeLinks();
+    List<DatabaseLink> links = completeLinks(fenced.replicatedDatabases());
     for (DatabaseLink link : links) {
       DerivedData.refreshViews(writer.in(link.database()), fenced.in(link.database()));
       fenced.recreateSlot(link.database());
@@ -46,9 +47,10 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
   }
 
   void run() throws SQLException {
-    List<DatabaseLink> links = completeLinks();
-    // This opens the writer's remaining sessions.
-    requireNoUnreplicatedData();
+    List<DatabaseLink> links = completeLinks(fenced.linkedDatabases());
+    for (String database : writer.databasesOfClients()) {
+      writer.in(database);
+    }
     writer.begin(step);
     var pause = new WritePause(MAX_PAUSE, "Try again when the load is lower.");
     writer.within(MAX_PAUSE.plusSeconds(1));
@@ -56,7 +58,8 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     new WriteFence(writer).close(step);
     if (ImportCatalog.isTrue(writer.maintenance(), "count(*) > 0 FROM pg_prepared_xacts")) {
       throw PluginException.user(
-          "%s has prepared transactions, which can't move. Commit them or roll them back.".formatted(writer.name()));
+          "%s has prepared transactions, which can't move. Commit them or roll them back."
+              .formatted(writer.name()));
     }
     for (DatabaseLink link : links) {
       String awaited = fenced.name() + " to catch up";
@@ -85,9 +88,9 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     }
   }
 
-  private List<DatabaseLink> completeLinks() throws SQLException {
+  private List<DatabaseLink> completeLinks(List<String> databases) throws SQLException {
     var links = new ArrayList<DatabaseLink>();
-    for (String database : fenced.replicatedDatabases()) {
+    for (String database : databases) {
       var link = new DatabaseLink(writer, fenced, database);
       if (!link.isComplete()) {
         throw PluginException.user(

@@ -1,11 +1,12 @@
 package io.upm.plugin.postgresql.online;
 
-import java.util.HashSet;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import java.sql.SQLException;
 import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
 import io.upm.plugin.postgresql.importing.TableLocks;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
+import java.sql.SQLException;
+import java.util.HashSet;
+
 /**
  * Refuses the DDL of one database, because logical replication doesn't carry it. Temporary objects,
  * refreshes and reindexing stay possible. It also adds the {@link WriteFence}'s triggers, which do
@@ -14,7 +15,10 @@ import io.upm.plugin.postgresql.load.UpgradeTraces;
 record SchemaFreeze(SqlSession session, String name) {
   private static final String TRIGGER = UpgradeTraces.PREFIX + "fence";
 
-  /** An index that is built concurrently would stay behind if it were refused at its end. */
+  /**
+   * A proxy installs its own objects on each primary. An index that is built concurrently would stay
+   * behind if it were refused at its end.
+   */
   private static final String FUNCTIONS =
       """
       CREATE SCHEMA %1$s;
@@ -26,6 +30,7 @@ record SchemaFreeze(SqlSession session, String name) {
       DECLARE is_refused boolean;
       BEGIN
         IF current_setting('%2$s', true) = 'on' OR tg_tag IN ('REFRESH MATERIALIZED VIEW', 'REINDEX') THEN RETURN; END IF;
+        IF current_setting('is_superuser')::bool AND current_query() ~ '\\mupm_(pgbouncer|pooler_|standby_pooler)' THEN RETURN; END IF;
         IF tg_event = 'ddl_command_start' THEN
           is_refused := current_query() ~* '(create|drop)\\s+(unique\\s+)?index\\s+concurrently';
         ELSIF tg_event = 'sql_drop' THEN
@@ -80,12 +85,15 @@ record SchemaFreeze(SqlSession session, String name) {
     }
   }
 
-  /** Drops the triggers one by one, because dropping their function would lock all tables at once. */
+  /**
+   * Drops the triggers one by one, because dropping their function would lock all tables at once.
+   */
   void remove() throws SQLException {
     for (String table :
         ImportCatalog.column(
             session,
-            "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'".formatted(TRIGGER))) {
+            "SELECT tgrelid::regclass::text FROM pg_trigger WHERE tgname = '%s'"
+                .formatted(TRIGGER))) {
       TableLocks.runWithLock(
           session, table, "DROP TRIGGER %s ON %s; COMMIT".formatted(TRIGGER, table));
     }

@@ -1,29 +1,30 @@
 package io.upm.plugin.postgresql.online;
 
-import io.upm.spi.action.ActionContext;
-import java.util.ArrayList;
-import java.time.Duration;
-import io.upm.plugin.postgresql.importing.ImportCatalog;
-import io.upm.spi.instance.Instance;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import io.upm.spi.instance.Peer;
-import io.upm.spi.PluginException;
+import io.upm.plugin.kit.client.SqlSession;
+import io.upm.plugin.kit.importing.WritePause;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
-import java.sql.SQLException;
-import io.upm.plugin.kit.client.SqlSession;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import io.upm.plugin.postgresql.client.Unlogged;
-import io.upm.plugin.postgresql.load.UpgradeTraces;
-import io.upm.spi.capability.UpgradeStep;
 import io.upm.plugin.postgresql.client.VerifiedConninfo;
-import io.upm.plugin.kit.importing.WritePause;
+import io.upm.plugin.postgresql.importing.ImportCatalog;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
+import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
+import io.upm.spi.capability.UpgradeStep;
+import io.upm.spi.instance.Instance;
+import io.upm.spi.instance.Peer;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
 /**
  * The superuser's sessions on one primary, for one step of an upgrade. A session stays open until
  * the step ends, so that no login has to happen while the writes pause.
@@ -33,7 +34,7 @@ final class UpgradeServer implements AutoCloseable {
   static final Duration UNLIMITED = Duration.ofDays(20);
 
   /** Lets a session run DDL despite the {@link SchemaFreeze}. */
-  static final String OWN_SESSION = "upm.upgrading";
+  static final String OWN_SESSION = "upm_upgrade.own_session";
 
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -92,7 +93,11 @@ final class UpgradeServer implements AutoCloseable {
   SqlSession in(String database) throws SQLException {
     PostgresSession session = sessions.get(database);
     if (session == null) {
-      session = PostgresSession.open(login.withDatabase(database), LOGIN_TIMEOUT);
+      // Clients wait for these logins, so the loopback interface gets no TLS handshake.
+      session =
+          login.host().equals(PostgresLogin.LOOPBACK)
+              ? PostgresSession.openForMonitoring(login.withDatabase(database), LOGIN_TIMEOUT)
+              : PostgresSession.open(login.withDatabase(database), LOGIN_TIMEOUT);
       sessions.put(database, session);
       session.prepareForDdl();
       session.run(Unlogged.NO_SAMPLING + SETTINGS);
@@ -138,7 +143,8 @@ final class UpgradeServer implements AutoCloseable {
     String stored = setting(PostgresLogin.MAINTENANCE, UpgradeTraces.EPOCH);
     if (!stored.isEmpty() && Integer.parseInt(stored) > step.epoch()) {
       throw PluginException.user(
-          "Step %d is outdated, because %s has seen step %s.".formatted(step.epoch(), name, stored));
+          "Step %d is outdated, because %s has seen step %s."
+              .formatted(step.epoch(), name, stored));
     }
   }
 
@@ -166,6 +172,13 @@ final class UpgradeServer implements AutoCloseable {
         "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY datname");
   }
 
+  /** An empty template1 has no clients. */
+  List<String> databasesOfClients() throws SQLException {
+    return ImportCatalog.column(
+        maintenance(),
+        "SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 AND (datname <> 'template1' OR oid IN (SELECT datoid FROM pg_replication_slots)) ORDER BY datname");
+  }
+
   /** Returns the databases with data. Each needs a slot and a worker, so the others get none. */
   List<String> replicatedDatabases() throws SQLException {
     var found = new ArrayList<String>();
@@ -177,6 +190,14 @@ final class UpgradeServer implements AutoCloseable {
       }
     }
     return found;
+  }
+
+  /** Like {@link #replicatedDatabases} for a fenced server, without a login to each database. */
+  List<String> linkedDatabases() throws SQLException {
+    return ImportCatalog.column(
+        maintenance(),
+        "SELECT datname FROM pg_database d WHERE %s IS NOT NULL ORDER BY datname"
+            .formatted(UpgradeTraces.setting(UpgradeTraces.LINK)));
   }
 
   /** Returns the name of a database's schema, publication, slot and subscription. */
@@ -201,7 +222,8 @@ final class UpgradeServer implements AutoCloseable {
   /** It waits for the transactions that are open. */
   void recreateSlot(String database) throws SQLException {
     dropSlots(objectName(database));
-    in(database).run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", objectName(database));
+    in(database)
+        .run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", objectName(database));
   }
 
   /** Waits until no failover can lose what the server has committed by now. */
