@@ -1,6 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Upgrade;
@@ -174,7 +173,8 @@ final class UpgradedSet implements AutoCloseable {
       writer.close();
     }
     // A failed test may leave a protected copy, which would keep its namespace.
-    cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withTimeout(2, TimeUnit.MINUTES).delete();
+    cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).delete();
+    cluster.await("the upgrade is cancelled", () -> status().isEmpty());
     set.close();
   }
 }

@@ -54,7 +54,7 @@ record RestoredData(
 
   private static final String DATABASES_IN_UPGRADE =
       "COPY (SELECT encode(namesend(datname), 'hex') FROM pg_catalog.pg_database WHERE datallowconn AND datconnlimit <> -2"
-          + " AND pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true) IS NOT NULL AND EXISTS (%s)) TO %s";
+          + " AND (pg_catalog.pg_stat_file('base/' || oid || '/PG_VERSION', true)).size > 0 AND EXISTS (%s)) TO %s";
 
   /** Besides {@link StandbyStart#CAPACITY}, a server needs these to keep all of the data. */
   private static final List<String> DATA_SETTINGS =
