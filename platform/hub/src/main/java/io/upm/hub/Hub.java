@@ -6,6 +6,7 @@ import io.upm.hub.api.HubAccess;
 import io.upm.hub.audit.AuditLog;
 import io.upm.hub.http.HubServer;
 import io.upm.hub.identity.HubIdentity;
+import io.upm.hub.identity.StoredAccounts;
 import io.upm.hub.store.HubDatabase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +80,7 @@ public final class Hub implements AutoCloseable {
 
       var routes = new ApiRoutes();
       identity.addRoutes(routes, features::loginSecret, features.rights());
-      audit.addRoutes(routes);
+      audit.addRoutes(routes, new StoredAccounts(database));
       server.addRoutes(routes);
       features.addRoutes(routes);
       server.start(

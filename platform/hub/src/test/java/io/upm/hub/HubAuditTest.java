@@ -49,6 +49,26 @@ class HubAuditTest extends WithRunningHub {
   }
 
   @Test
+  void aRecreatedAccountReadsNoOutcomeOfItsPredecessor() {
+    HubTestClient first = fixture.user(admin, "ada");
+    String outcome = startChangeOfAda();
+    first.get(outcome).ok();
+
+    assertThat(admin.delete("/users/ada").status()).isEqualTo(204);
+    fixture.advance(Duration.ofSeconds(1));
+    HubTestClient second = fixture.user(admin, "ada");
+
+    second.get(outcome).problem(Reason.NOT_FOUND);
+    second.get(startChangeOfAda()).ok();
+  }
+
+  /** Returns the path of its outcome. */
+  private String startChangeOfAda() {
+    var intent = new Intent("operation.restart", "local", "shop", "orders", "Restart.", "");
+    return fixture.features.audit.start(ADA, intent, entry -> "/me/changes/" + entry);
+  }
+
+  @Test
   void theOutcomeFollowsFromTheProblem() {
     Map.of(
             Reason.FORBIDDEN,

@@ -11,13 +11,15 @@ public interface AccountDirectory {
    * An enabled account.
    *
    * @param id differs between two accounts that had the same name at different times
+   * @param created anything older that has its name belongs to a previous account
    * @param provisioned when an administrator created it or last set its password, and so could have
    *     signed in with it; 1970 for an OIDC account
    * @param joined when it was added to each local group
    */
-  record Account(String id, Caller caller, Instant provisioned, Map<String, Instant> joined) {
+  record Account(
+      String id, Caller caller, Instant created, Instant provisioned, Map<String, Instant> joined) {
     public Account(String id, Caller caller) {
-      this(id, caller, Instant.EPOCH, Map.of());
+      this(id, caller, Instant.EPOCH, Instant.EPOCH, Map.of());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.upm.hub.audit;
 
+import io.upm.hub.api.AccountDirectory;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiRoutes;
 import io.upm.hub.api.AuditTrail;
@@ -32,8 +33,8 @@ public final class AuditLog implements AuditTrail {
     this.clock = clock;
   }
 
-  public void addRoutes(ApiRoutes routes) {
-    new AuditRoutes(database, chain, access).addTo(routes);
+  public void addRoutes(ApiRoutes routes, AccountDirectory accounts) {
+    new AuditRoutes(database, chain, access, accounts).addTo(routes);
   }
 
   @Override

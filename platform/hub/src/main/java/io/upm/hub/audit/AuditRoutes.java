@@ -2,6 +2,7 @@ package io.upm.hub.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.upm.hub.api.AccountDirectory;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -27,11 +28,13 @@ final class AuditRoutes {
   private final HubDatabase database;
   private final AuditChain chain;
   private final HubAccess access;
+  private final AccountDirectory accounts;
 
-  AuditRoutes(HubDatabase database, AuditChain chain, HubAccess access) {
+  AuditRoutes(HubDatabase database, AuditChain chain, HubAccess access, AccountDirectory accounts) {
     this.database = database;
     this.chain = chain;
     this.access = access;
+    this.accounts = accounts;
   }
 
   void addTo(ApiRoutes routes) {
@@ -45,7 +48,8 @@ final class AuditRoutes {
     String id = call.path("id");
     return Optional.of(id)
         .filter(_ -> id.matches("\\d{1,18}"))
-        .flatMap(_ -> AuditSearch.outcomeOf(database, Long.parseLong(id), call.caller().name()))
+        .flatMap(_ -> accounts.byName(call.caller().name()))
+        .flatMap(account -> AuditSearch.outcomeOf(database, Long.parseLong(id), account))
         .map(ApiReply::ok)
         .orElseThrow(() -> ApiProblem.notFound("Change", id));
   }

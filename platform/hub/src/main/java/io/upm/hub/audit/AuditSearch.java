@@ -1,5 +1,6 @@
 package io.upm.hub.audit;
 
+import io.upm.hub.api.AccountDirectory.Account;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.AuditTrail.Intent;
@@ -92,15 +93,19 @@ final class AuditSearch {
     return search;
   }
 
-  /** Returns how one of a user's changes has ended so far. */
-  static Optional<Outcome> outcomeOf(HubDatabase database, long entry, String user) {
+  /**
+   * Returns how one of an account's changes has ended so far. The log has names, which can be
+   * reused.
+   */
+  static Optional<Outcome> outcomeOf(HubDatabase database, long entry, Account user) {
     return database.read(handle ->
         handle
             .select(
-                "SELECT c.outcome, c.message %s WHERE i.completes = 0 AND i.seq = ? AND i.user_name = ?"
+                "SELECT c.outcome, c.message %s WHERE i.completes = 0 AND i.seq = ? AND i.user_name = ? AND i.logged_at >= ?"
                     .formatted(ENTRIES),
                 entry,
-                user)
+                user.caller().name(),
+                user.created().toEpochMilli())
             .map((row, _) -> outcomeOf(row.getString(1), row.getString(2)))
             .findOne());
   }

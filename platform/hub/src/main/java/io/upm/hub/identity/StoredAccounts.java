@@ -36,6 +36,7 @@ public record StoredAccounts(HubDatabase database) implements AccountDirectory {
     return new Account(
         account.id(),
         account.asCaller("hub", ""),
+        account.created(),
         provisioned,
         AccountTable.joinedAt(handle, account));
   }

@@ -30,6 +30,7 @@ class TicketStandingTest {
         new Account(
             id,
             new Caller(name, List.of("dba"), "session", ""),
+            Instant.EPOCH,
             provisioned,
             Map.of("dba", joined)),
         /* seesTargets= */ true,

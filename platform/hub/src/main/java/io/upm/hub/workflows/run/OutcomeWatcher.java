@@ -177,6 +177,7 @@ public final class OutcomeWatcher implements ChangeOutcomes, AutoCloseable {
           services
               .accounts()
               .byName(change.user())
+              .filter(account -> !account.created().isAfter(change.created()))
               .orElseThrow(() -> ApiProblem.notFound("The enabled account", change.user()))
               .caller();
       JsonNode result = readResult(change);
