@@ -86,6 +86,22 @@ test('a rule turns a change into a ticket, which a second user approves', async 
   await see(row(olivia, store));
 });
 
+test('a ticket whose requester is gone can still be rejected', async () => {
+  const name = `approver-${uniqueName('gone')}` as const;
+  await api('admin', 'POST', '/users', { name, password, groups: ['administrators'] });
+  deleteAfterwards(`/users/${name}`);
+  await requireApproval('operation.pause');
+  const { ticket } = await api<Change>(name, 'POST', `${SHOP}/unitsets/sessions/operations`, { operation: 'pause' });
+  await api('admin', 'DELETE', `/users/${name}`);
+
+  const page = await openAs('admin', `/tickets/${ticket}`);
+  await see(page.getByRole('button', { name: 'Approve', disabled: true, description: /disabled or deleted/ }));
+  await button(page, 'Reject').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('Its requester has left.');
+  await button(page.getByRole('dialog'), 'Reject').click();
+  await see(state(page, 'Rejected'));
+});
+
 longTest('a plan that changes on screen must be read again before it can be approved', async () => {
   const name = uniqueName('shifty');
   const path = `${SHOP}/unitsets/${name}`;

@@ -92,7 +92,12 @@ function Actions({
           <ActionButton disabledReason={denied || (isUnread && t('plan.readFirst'))} onClick={() => onOpen('approve')}>
             {t('decide.approve.button')}
           </ActionButton>
-          <ActionButton variant="secondary" isDanger disabledReason={denied} onClick={() => onOpen('reject')}>
+          <ActionButton
+            variant="secondary"
+            isDanger
+            disabledReason={!ticket.canReject && denied}
+            onClick={() => onOpen('reject')}
+          >
             {t('decide.reject.button')}
           </ActionButton>
         </>

@@ -4933,7 +4933,7 @@ components:
     Ticket:
       type: object
       description: A requested change with its approvals and its run.
-      required: [number, title, workflow, state, message, requester, created, updated, emergency, awaitsReview, targets, mayLoseData, canDecide, reason, plan, canCancel, canRetry, history, run]
+      required: [number, title, workflow, state, message, requester, created, updated, emergency, awaitsReview, targets, mayLoseData, canDecide, reason, plan, canReject, canCancel, canRetry, history, run]
       properties:
         number: {type: integer}
         title: {type: string}
@@ -4955,6 +4955,7 @@ components:
         planDiff: {type: string, description: 'If the plan has changed, the removed and added lines of its text, marked with - and +.'}
         approval: {$ref: '#/components/schemas/ApprovalNeeds'}
         whyNotDecide: {type: string, description: 'Why the caller can''t decide, while the ticket awaits a decision.'}
+        canReject: {type: boolean, description: 'Whether the caller can reject it now. That is also possible if they can''t approve it, such as when its requester is gone.'}
         canCancel: {type: boolean}
         canRetry: {type: boolean}
         history: {type: array, items: {$ref: '#/components/schemas/TicketEvent'}, description: Oldest first.}

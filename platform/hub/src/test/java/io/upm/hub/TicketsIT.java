@@ -124,7 +124,7 @@ class TicketsIT extends WithTickets {
             tokenOf(token, "second"),
             hub.anonymous().signIn(" MALLORY", PASSWORD))) {
       assertProblem(decide(self, number, "approve"), Reason.FORBIDDEN, "You have requested");
-      assertHas(self.get("/tickets/" + number).ok(), "{'canDecide':false}");
+      assertHas(self.get("/tickets/" + number).ok(), "{'canDecide':false,'canReject':false}");
     }
     assertThat(admin.put("/groups/approved:shop", Map.of("members", List.of("mallory"))).status())
         .isEqualTo(422);
@@ -138,6 +138,9 @@ class TicketsIT extends WithTickets {
     assertThat(recreated.get("/tickets?view=mine").items()).isEmpty();
     assertProblem(decide(dave, number, "approve"), Reason.CONFLICT, "disabled or deleted");
     assertThat(ticket(number).path("message").asText()).contains("mallory", "disabled or deleted");
+    assertHas(dave.get("/tickets/" + number).ok(), "{'canDecide':false,'canReject':true}");
+    decide(dave, number, "reject").ok();
+    awaitState(number, "rejected");
     assertThat(units()).isEqualTo(3);
   }
 
