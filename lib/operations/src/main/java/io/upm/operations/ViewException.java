@@ -59,8 +59,22 @@ public final class ViewException extends RuntimeException {
   public ViewException(Remedy remedy, String command) {
     super(remedy.cause() + " " + command);
     this.kind = Kind.REFUSED;
-    this.apiMessage = remedy.cause() + " " + command;
+    this.apiMessage = remedy.cause();
     this.remedy = remedy;
+  }
+
+  /**
+   * Creates a refusal with advice that only users of the tool can follow.
+   *
+   * @param command a sentence
+   */
+  public static ViewException withCommand(Kind kind, String message, String command) {
+    return new ViewException(kind, message + " " + command, message);
+  }
+
+  /** Creates the refusal of a value. Only the tool's message starts with its option. */
+  public static ViewException ofOption(Kind kind, String option, String message) {
+    return new ViewException(kind, option + ": " + message, message);
   }
 
   public static ViewException remediedBy(String operation, String cause, String command) {

@@ -276,7 +276,10 @@ abstract class DataApiCases extends OnRecordedHub {
   void refusesToBackUpAStoppedSet() {
     patch("shop/unitsets/orders/status", "{'status':{'state':'Stopped'}}");
 
-    assertProblem(owner.post(ORDERS + "/backups", Map.of()), Reason.CONFLICT, "Start it first");
+    Answer refusal = owner.post(ORDERS + "/backups", Map.of());
+
+    assertProblem(refusal, Reason.CONFLICT, "is stopped");
+    assertHas(refusal.json(), "{'remedy':{'operation':'start'}}");
   }
 
   @Test
@@ -286,7 +289,7 @@ abstract class DataApiCases extends OnRecordedHub {
             SHOP + "/restores",
             Map.of("name", "later", "from", "orders", "until", "2999-01-01T00:00:00Z"));
 
-    assertProblem(answer, Reason.INVALID, "Omit the field until");
+    assertProblem(answer, Reason.INVALID, "Omit the time");
   }
 
   @Test

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,29 @@ abstract class OutcomeApiCases extends OnRecordedHub {
     assertThat(entryOf(change).path("message").asText().contains("The index is gone."))
         .isEqualTo(outcome.equals("failed"));
     assertHas(admin.get("/audit/verify").ok(), "{'intact':true}");
+  }
+
+  @Test
+  void aRefusalAdvisesNoCommandOrOption() {
+    patch("shop/unitsets/orders", "{'spec':{'deletionProtection':true}}");
+    patch("shop/unitsets/reports", "{'spec':{'backup':{'store':'s3'}}}");
+    String redis = SHOP + "/unitsets/sessions";
+    HubTestClient.Answer deletion = owner.delete(ORDERS + "?dryRun=true");
+
+    assertHas(deletion.json().path("remedy"), "{'operation':'deletion-protection'}");
+    Map.of(
+            "has deletion protection",
+            deletion,
+            "has no restore points",
+            owner.post(redis + "/restore-points", json("{'name':'before'}")),
+            "has no finished backup",
+            owner.post(SHOP + "/unitsets/reports/restore-points", json("{'name':'before'}")),
+            "can't recover a table",
+            owner.post(redis + "/recoveries", json("{'database':'a','until':'2020-01-01T00:00Z'}")))
+        .forEach((cause, refusal) ->
+            assertThat(refusal.json().path("detail").asText())
+                .contains(cause)
+                .doesNotContain("upm ", "kubectl", "--"));
   }
 
   @Test
@@ -134,7 +158,7 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   void aRefusalNamesTheOperationThatRemovesItsCause() {
     HubTestClient.Answer refusal = owner.post(SHOP + "/unitsets/archive/backups", "{}");
 
-    assertProblem(refusal, Reason.CONFLICT, "upm start archive");
+    assertThat(refusal.problem(Reason.CONFLICT)).doesNotContain("upm ");
     assertHas(refusal.json().path("remedy"), "{'operation':'start','parameters':{}}");
     assertThat(refusal.json().at("/remedy/cause").asText())
         .contains("hibernated")

@@ -50,10 +50,13 @@ public record RestoreChoice(StoredBackup base, String until) {
       return atTime(set, bases, time.get(), now);
     }
     if (id.isBlank() || target.matches("\\d{4}-\\d\\d-.*")) {
+      String message =
+          "\"%s\" is not allowed: %s, or latest. A log position also needs "
+              .formatted(target, TypedTime.advice(target));
       throw new ViewException(
           ViewException.Kind.INVALID,
-          "--until: \"%s\" is not allowed: %s, or latest. A log position also needs --backup."
-              .formatted(target, TypedTime.advice(target)));
+          "--until: " + message + "--backup.",
+          message + "a chosen backup.");
     }
     return new RestoreChoice(bases.getLast(), target);
   }
@@ -122,15 +125,20 @@ public record RestoreChoice(StoredBackup base, String until) {
         }
       }
       if (id.isEmpty() && !set.drills().bases().isEmpty()) {
+        String message =
+            "%s has only backups of a drill that has ended. Restore its source instead. To get the drill's data,"
+                .formatted(set.path());
+        String drill = set.drills().bases().getLast().id();
         throw new ViewException(
             ViewException.Kind.NOT_FOUND,
-            "%s has only backups of a drill that has ended. Restore its source instead. To get the drill's data, add: --backup %s"
-                .formatted(set.path(), set.drills().bases().getLast().id()));
+            "%s add: --backup %s".formatted(message, drill),
+            "%s choose the backup %s.".formatted(message, drill));
       }
-      throw new ViewException(
+      throw ViewException.withCommand(
           ViewException.Kind.NOT_FOUND,
-          "%s has no full or incremental backup%s. To list its backups, run: upm backups %s"
-              .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\"", set.path()));
+          "%s has no full or incremental backup%s."
+              .formatted(set.path(), id.isEmpty() ? "" : " \"" + id + "\""),
+          "To list its backups, run: upm backups " + set.path());
     }
     return bases;
   }
@@ -147,10 +155,13 @@ public record RestoreChoice(StoredBackup base, String until) {
   private static RestoreChoice latest(StoredSet set, StoredBackup base) {
     Optional<StoredSet.Skipped> head = skippedHead(set);
     if (head.isPresent() && !set.logArchive()) {
+      String message =
+          "The end of the archived logs is unknown: %s You can still restore to a time"
+              .formatted(head.get().message());
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "The end of the archived logs is unknown: %s You can still restore to a time with --until, or the backup alone with: --backup %s"
-              .formatted(head.get().message(), base.id()));
+          "%s with --until, or the backup alone with: --backup %s".formatted(message, base.id()),
+          "%s, or the backup %s alone.".formatted(message, base.id()));
     }
     return new RestoreChoice(
         base,
@@ -172,7 +183,9 @@ public record RestoreChoice(StoredBackup base, String until) {
       StoredSet set, List<StoredBackup> bases, Instant time, Instant now) {
     if (time.isAfter(now)) {
       throw refusal(
-          time, "it is in the future. Omit --until to restore everything that was archived.");
+          time,
+          "it is in the future. Omit --until to restore everything that was archived.",
+          "it is in the future. Omit the time to restore everything that was archived.");
     }
     StoredBackup base =
         newestFor(time, set, bases)
@@ -187,19 +200,28 @@ public record RestoreChoice(StoredBackup base, String until) {
         || set.logsUntil().filter(end -> !end.isBefore(time)).isPresent()) {
       return new RestoreChoice(base, time.toString());
     }
+    Optional<Instant> end = set.logsUntil().filter(base.time()::isBefore);
+    if (end.isPresent()) {
+      throw refusal(
+          time,
+          "the archived logs end at %s. Use that time, or an earlier one.".formatted(end.get()));
+    }
+    String reason =
+        "no logs were archived after the backup of %s. To restore that,".formatted(base.time());
     throw refusal(
         time,
-        set.logsUntil()
-            .filter(base.time()::isBefore)
-            .map("the archived logs end at %s. Use that time, or an earlier one."::formatted)
-            .orElse(
-                "no logs were archived after the backup of %s. To restore that, replace --until by: --backup %s"
-                    .formatted(base.time(), base.id())));
+        "%s replace --until by: --backup %s".formatted(reason, base.id()),
+        "%s choose the backup %s instead of a time.".formatted(reason, base.id()));
   }
 
   private static ViewException refusal(Instant time, String reason) {
+    return refusal(time, reason, reason);
+  }
+
+  private static ViewException refusal(Instant time, String reason, String reasonWithoutOptions) {
+    String start = time + " can't be restored: ";
     return new ViewException(
-        ViewException.Kind.REFUSED, "--until: %s can't be restored: %s".formatted(time, reason));
+        ViewException.Kind.REFUSED, "--until: " + start + reason, start + reasonWithoutOptions);
   }
 
   /**

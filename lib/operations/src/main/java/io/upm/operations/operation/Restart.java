@@ -216,17 +216,21 @@ public final class Restart {
             .map(unit -> unit.getMetadata().getName())
             .toList();
     if (!unready.isEmpty() && !force) {
+      String message =
+          "%s is not ready, so restarting %s would take another unit down. To restart it anyway, "
+              .formatted(String.join(", ", unready), target.name());
       throw new ViewException(
-          ViewException.Kind.REFUSED,
-          ("%s is not ready, so restarting %s would take another unit down. To restart"
-                  + " it anyway, add --force.")
-              .formatted(String.join(", ", unready), target.name()));
+          ViewException.Kind.REFUSED, message + "add --force.", message + "force the restart.");
     }
     if (target.needed().isPresent() && isReady(selected.getFirst()) && !force) {
+      String reason = target.needed().get();
+      String advice = reason.equals(Target.UNOBSERVED) ? " " + target.statusAdvice() : "";
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "%s can only be restarted with --force now, because its cluster needs it: %s"
-              .formatted(target.name(), target.needed().get()));
+          "%s can only be restarted with --force now, because its cluster needs it: %s%s"
+              .formatted(target.name(), reason, advice),
+          "%s can only be restarted by force now, because its cluster needs it: %s"
+              .formatted(target.name(), reason));
     }
     return selected;
   }

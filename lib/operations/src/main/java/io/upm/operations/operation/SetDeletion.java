@@ -61,16 +61,20 @@ public record SetDeletion(
         .apply(Names.importSecret(name))
         .filter(found -> found.hasOwnerReferenceFor(set))
         .isPresent()) {
+      String cause =
+          "UnitSet %s is importing a database, whose server would keep its logs for it forever."
+              .formatted(name);
       throw new ViewException(
           ViewException.Kind.REFUSED,
-          "UnitSet %1$s is importing a database, whose server would keep its logs for it forever. First run: upm import %1$s --abort -n %2$s"
-              .formatted(name, set.getMetadata().getNamespace()));
+          "%s First run: upm import %s --abort -n %s"
+              .formatted(cause, name, set.getMetadata().getNamespace()),
+          cause + " Finish or abort the import first.");
     }
     if (spec.refusesDeletion()) {
-      throw new ViewException(
-          ViewException.Kind.REFUSED,
-          "UnitSet %s has deletion protection. To turn it off, run: %s"
-              .formatted(name, turnOff(set, "deletionProtection")));
+      throw ViewException.remediedBy(
+          "deletion-protection",
+          "UnitSet %s has deletion protection.".formatted(name),
+          "To turn it off, run: " + turnOff(set, "deletionProtection"));
     }
     if (spec.takesFinalBackup() && deleteVolumes) {
       throw new ViewException(

@@ -63,9 +63,11 @@ public final class SetEdit {
     if (image != null
         && !image.contains("{version}")
         && !version.equals(set.effectiveSpec().version())) {
-      throw refused(
-          "%s has its own image, %s. Add --image with an image that contains version %s"
-              .formatted(editedSet(), image, version));
+      String cause = "%s has its own image, %s.".formatted(editedSet(), image);
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s Add --image with an image that contains version %s".formatted(cause, version),
+          "%s Name an image that contains version %s.".formatted(cause, version));
     }
     spec.put("version", version);
   }

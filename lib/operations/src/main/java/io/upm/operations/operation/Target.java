@@ -42,6 +42,10 @@ public record Target(
     String source,
     Optional<String> needed,
     BlockedCommits blockedCommits) {
+  /** Why each unit is {@link #needed} while nothing is known of the others. */
+  static final String UNOBSERVED =
+      "the topology can't be observed, so the other units may have failed.";
+
   public Target {
     units = List.copyOf(units);
     pods = List.copyOf(pods);
@@ -141,9 +145,12 @@ public record Target(
   }
 
   private ViewException unavailable(String reason) {
-    return new ViewException(
-        ViewException.Kind.REFUSED,
-        "%s. To see why, run: upm status %s -n %s".formatted(reason, setName(), namespace));
+    return ViewException.withCommand(ViewException.Kind.REFUSED, reason + ".", statusAdvice());
+  }
+
+  /** Returns a sentence for users of the tool. */
+  String statusAdvice() {
+    return "To see why, run: upm status %s -n %s".formatted(setName(), namespace);
   }
 
   /** Returns the kind and name, for messages. */
@@ -171,8 +178,7 @@ public record Target(
     if (reason.isEmpty()
         && reportsNeeds
         && Conditions.isTopologyUnobserved(Fields.conditions(topology))) {
-      return "the topology can't be observed, so the other units may have failed. To see why, run: upm status %s -n %s"
-          .formatted(topology.getMetadata().getName(), topology.getMetadata().getNamespace());
+      return UNOBSERVED;
     }
     return CommandHints.complete(ProblemFinder.Subject.of(topology), reason);
   }

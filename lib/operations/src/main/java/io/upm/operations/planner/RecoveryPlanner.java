@@ -119,9 +119,11 @@ public final class RecoveryPlanner {
     this.now = now;
     this.canInspect = engine.stream().allMatch(spec -> spec.hasAction(RecoveryActions.REPLAY));
     if (engine.filter(one -> !AccidentSearch.isSupportedBy(one, set)).isPresent()) {
-      throw refusal(
-          "The plugin for %s can't recover a table or a database. To restore all data into a new set, run: upm restore %2$s-then --from %2$s -n %3$s"
-              .formatted(set.getSpec().type(), name, namespace));
+      throw ViewException.withCommand(
+          ViewException.Kind.REFUSED,
+          "The plugin for %s can't recover a table or a database.".formatted(set.getSpec().type()),
+          "To restore all data into a new set, run: upm restore %1$s-then --from %1$s -n %2$s"
+              .formatted(name, namespace));
     }
     AccidentSearch.obstacle(set)
         .ifPresent(message -> {
@@ -207,12 +209,15 @@ public final class RecoveryPlanner {
     Instant time =
         TypedTime.parse(until.strip())
             .orElseThrow(() ->
-                new ViewException(
+                ViewException.ofOption(
                     ViewException.Kind.INVALID,
-                    "--until: \"%s\" is not allowed: %s."
-                        .formatted(until, TypedTime.advice(until))));
+                    "--until",
+                    "\"%s\" is not allowed: %s.".formatted(until, TypedTime.advice(until))));
     if (time.isAfter(now)) {
-      throw refusal("--until: %s is in the future. Check the time zone.".formatted(time));
+      throw ViewException.ofOption(
+          ViewException.Kind.REFUSED,
+          "--until",
+          "%s is in the future. Check the time zone.".formatted(time));
     }
     Backups backups = backupsFor(time);
     RestoreChoice choice = RestoreChoice.of(backups.stored(), /* id= */ "", time.toString(), now);
@@ -285,9 +290,13 @@ public final class RecoveryPlanner {
 
   private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {
     if (spec.holdsLoad() && !canInspect) {
-      throw refusal(
-          "The set's version of the plugin for %s can't wait for an inspection. Upgrade the plugin, or omit --inspect."
-              .formatted(set.getSpec().type()));
+      String message =
+          "The set's version of the plugin for %s can't wait for an inspection. Upgrade the plugin, or "
+              .formatted(set.getSpec().type());
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          message + "omit --inspect.",
+          message + "recover without one.");
     }
     var recovery = new Recovery();
     recovery.setMetadata(
@@ -322,10 +331,11 @@ public final class RecoveryPlanner {
     String otherName = other.getMetadata().getName();
     boolean isSame = other.getSpec().equals(spec) && !other.isMarkedForDeletion();
     if (isSame && !other.ended()) {
-      throw refusal(
-          "Recovery %s is already recovering %s. To see its progress, run: upm recover %s -n %s"
-              .formatted(
-                  otherName, spec.subject(), spec.unitSet(), other.getMetadata().getNamespace()));
+      throw ViewException.withCommand(
+          ViewException.Kind.REFUSED,
+          "Recovery %s is already recovering %s.".formatted(otherName, spec.subject()),
+          "To see its progress, run: upm recover %s -n %s"
+              .formatted(spec.unitSet(), other.getMetadata().getNamespace()));
     }
     plan.warnIf(
         !other.ended() && !other.getSpec().holdsLoad() && !spec.holdsLoad(),

@@ -36,23 +36,28 @@ public final class RestorePoint {
           "The name \"%s\" is not allowed: use %s."
               .formatted(name, RecoveryActions.RESTORE_POINT_NAME_RULE));
     }
-    engine
-        .filter(spec -> !spec.hasAction(RecoveryActions.CREATE_RESTORE_POINT))
-        .map(_ ->
-            "The plugin for %s has no restore points. Take a backup instead: upm backup %s -n %s --name NAME"
-                .formatted(
-                    set.getSpec().type(),
-                    set.getMetadata().getName(),
-                    set.getMetadata().getNamespace()))
-        .or(() -> AccidentSearch.obstacle(set))
-        .or(() ->
-            Optional.of(
-                    "%1$s has no finished backup yet, so nothing could be recovered to a restore point. Run first: upm backup %1$s -n %2$s"
-                        .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace()))
-                .filter(_ -> !RecoveryPlanner.hasWindow(cluster, set)))
+    String setName = set.getMetadata().getName();
+    String backup = "upm backup %s -n %s".formatted(setName, set.getMetadata().getNamespace());
+    if (engine.filter(spec -> !spec.hasAction(RecoveryActions.CREATE_RESTORE_POINT)).isPresent()) {
+      String message =
+          "The plugin for %s has no restore points. Take a backup instead"
+              .formatted(set.getSpec().type());
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s: %s --name NAME".formatted(message, backup),
+          message + ".");
+    }
+    AccidentSearch.obstacle(set)
         .ifPresent(message -> {
           throw new ViewException(ViewException.Kind.REFUSED, message);
         });
+    if (!RecoveryPlanner.hasWindow(cluster, set)) {
+      throw ViewException.withCommand(
+          ViewException.Kind.REFUSED,
+          "%s has no finished backup yet, so nothing could be recovered to a restore point."
+              .formatted(setName),
+          "Run first: " + backup);
+    }
     GrpcCall call = CREATE.build(set, JsonNodeFactory.instance.objectNode().put("name", name));
     return new OperationPlan().write(ObjectWrite.create(GrpcCall.class, call));
   }

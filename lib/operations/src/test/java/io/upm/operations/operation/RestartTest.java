@@ -118,7 +118,9 @@ class RestartTest {
     Target unobserved = spareUnit("Ready", failed);
 
     assertThatThrownBy(() -> Restart.of(unobserved, false))
-        .hasMessageContainingAll("--force", "can't be observed", "upm status db -n demo");
+        .hasMessageContainingAll("--force", "can't be observed", "upm status db -n demo")
+        .isInstanceOfSatisfying(
+            ViewException.class, e -> assertThat(e.apiMessage()).doesNotContain("--", "upm "));
     assertThat(Restart.of(unobserved, true).units()).containsExactly("db-2");
     assertThat(Restart.of(spareUnit("Running", failed), false).units()).containsExactly("db-2");
     Target observed = spareUnit("Ready", failed + ", {type: ResourceReady, status: 'True'}");

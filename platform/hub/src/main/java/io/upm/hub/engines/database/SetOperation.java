@@ -49,7 +49,7 @@ record SetOperation(
       guard.run();
       return Optional.empty();
     } catch (ViewException e) {
-      return messageOf(e);
+      return Optional.of(e.apiMessage());
     }
   }
 
@@ -57,16 +57,8 @@ record SetOperation(
     try {
       return planner.get().obstacle();
     } catch (ViewException e) {
-      return messageOf(e);
+      return Optional.of(e.apiMessage());
     }
-  }
-
-  /** The operation that a remedy names is offered beside this one, so its command is left out. */
-  private static Optional<String> messageOf(ViewException refusal) {
-    return refusal
-        .remedy()
-        .map(ViewException.Remedy::cause)
-        .or(() -> Optional.ofNullable(refusal.getMessage()));
   }
 
   static Optional<String> when(boolean blocked, String reason) {

@@ -205,7 +205,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       LogFlush.beforeDeletion(
           set.cluster().client(), snapshot, new PrintWriter(Writer.nullWriter()));
     } catch (ViewException e) {
-      throw ApiProblem.conflict(String.valueOf(e.getMessage()));
+      throw ApiProblem.conflict(e.apiMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw ApiProblem.conflict("The hub is shutting down, so nothing was deleted.");
