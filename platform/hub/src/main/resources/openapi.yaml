@@ -1512,6 +1512,23 @@ paths:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
         default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/unitsets/{name}/upgrades:
+    get:
+      operationId: getUpgrades
+      tags: [Databases]
+      summary: Returns the online upgrade of a UnitSet and its rehearsal, which may have ended.
+      description: The operations of the group upgrade change them. The action of each, for approval rules and the audit log, is operation.upgrade.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/name'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Upgrades'}
+        default: {$ref: '#/components/responses/Problem'}
   /clusters/{cluster}/projects/{project}/unitsets/{name}/standbys:
     get:
       operationId: getStandbyTopology
@@ -3563,11 +3580,12 @@ components:
         spec: {type: object, additionalProperties: true, description: 'The spec, with the recorded defaults filled in.'}
         capabilities:
           type: array
-          description: "What the plugin offers in the set's mode: backups, logArchive, recovery, import, standby, activity and upgradeCheck. Absent while the plugin is missing."
+          description: "What the plugin offers in the set's mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck and onlineUpgrade. Absent while the plugin is missing."
           items: {type: string}
         pluginVersion: {type: string, description: The pinned plugin version.}
         managedBy: {type: string}
         proxyOf: {type: string, description: The database whose spec.proxy created this set.}
+        copyOf: {type: string, description: The database whose running upgrade or rehearsal created this set. The hub doesn't edit or delete such a copy.}
         permissions:
           type: array
           items: {$ref: '#/components/schemas/Permission'}
@@ -3764,11 +3782,11 @@ components:
       required: [id, description, group, mayLoseData, available, schema]
       properties:
         id: {type: string, description: 'switchover, promote, fence, unfence, rebuild, restart, scale, resize, upgrade, stop, start, hibernate,
-            pause, resume, or action: and the name of a plugin''s action.'}
+            pause, resume, rehearse-upgrade, start-upgrade, a step of a running upgrade, or action: and the name of a plugin''s action.'}
         description: {type: string}
         group:
           type: string
-          enum: [topology, lifecycle, capacity, policy, engine]
+          enum: [topology, lifecycle, capacity, upgrade, policy, engine]
         mayLoseData: {type: boolean}
         available: {type: boolean}
         reason: {type: string, description: Why it is not available.}
@@ -4025,6 +4043,65 @@ components:
         message: {type: string, description: 'What is awaited, why it has failed, or what it has noticed. It is masked for a viewer.'}
         irreversible: {type: boolean, description: The previous version can't open the data afterwards.}
         needsConsent: {type: boolean, description: 'It is irreversible, and the set has no backups. The operation upgrade then needs the parameter withoutBackup.'}
+      additionalProperties: false
+    Upgrades:
+      type: object
+      description: The Upgrades of a UnitSet. Of several rehearsals, it has a running one, or else the newest.
+      properties:
+        online: {$ref: '#/components/schemas/Upgrade'}
+        rehearsal: {$ref: '#/components/schemas/Upgrade'}
+      additionalProperties: false
+    Upgrade:
+      type: object
+      description: An online upgrade or a rehearsal. The values in its texts are masked for a viewer.
+      required: [name, version, stage, phase, since, cancelling, message, original, copy, reversible, requiredParameters, obstacles, warnings, nextSteps]
+      properties:
+        name: {type: string}
+        version: {type: string, description: The new version.}
+        fromVersion: {type: string}
+        stage: {type: string, enum: [Rehearse, Prepare, Cutover, Finish], description: How far it should go.}
+        phase:
+          type: string
+          enum: [Checking, Publishing, Restoring, Preparing, Converting, Verifying, Rehearsed, Expanding, Following, PreparingMove, Holding, Fencing, Opening,
+            Detaching, AwaitingVersion, Finishing, CleaningUp, Succeeded, Failed]
+        since: {type: string, format: date-time, description: When this phase began.}
+        cancelling: {type: boolean}
+        message: {type: string, description: 'What happens now, or the outcome.'}
+        problem: {type: string, description: 'Why it has failed, or why its last step has, which UPM repeats each minute.'}
+        original: {$ref: '#/components/schemas/UpgradeSide'}
+        copy: {$ref: '#/components/schemas/UpgradeSide'}
+        reversible: {type: boolean, description: Whether the writes can return to the previous version.}
+        replication: {$ref: '#/components/schemas/UpgradeReplication'}
+        pauseMillis: {type: integer, description: The length of the last pause of the writes.}
+        conversionSeconds: {type: integer, description: 'How long the copy was unavailable, as the set would be in an upgrade in place.'}
+        requiredParameters: {type: object, additionalProperties: {type: string}, description: What apply-upgrade-parameters sets.}
+        obstacles: {type: array, items: {type: string}, description: What prevents an online upgrade.}
+        warnings: {type: array, items: {type: string}, description: 'What the upgrade of the copy has shown, such as the indexes that are rebuilt.'}
+        nextSteps:
+          type: array
+          description: The operations that fit its stage, with the usual one first. The list of operations says whether each is available now.
+          items:
+            type: string
+            enum: [apply-upgrade-parameters, cut-over, finish-upgrade, set-upgraded-version, postpone-finish, roll-back, cancel-upgrade, cancel-rehearsal]
+      additionalProperties: false
+    UpgradeSide:
+      type: object
+      description: The upgraded UnitSet or its copy.
+      required: [name, version, writer]
+      properties:
+        name: {type: string}
+        version: {type: string, description: 'That of its spec. For a copy that doesn''t exist, the new version.'}
+        writer: {type: boolean, description: Whether it takes the writes.}
+        row: {$ref: '#/components/schemas/UnitSetRow', description: Absent if the set doesn't exist.}
+      additionalProperties: false
+    UpgradeReplication:
+      type: object
+      description: How the other set follows the one that takes the writes.
+      properties:
+        state: {type: string, enum: [Following, Copying, Stalled, Unknown]}
+        lagMillis: {type: integer, description: Absent if it is too large to measure.}
+        message: {type: string}
+        checkedAt: {type: string, format: date-time}
       additionalProperties: false
     StandbyTopology:
       type: object

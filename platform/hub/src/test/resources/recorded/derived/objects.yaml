@@ -234,6 +234,21 @@ spec: {unitSet: orders, store: s3, backup: orders-before-migration, until: '2026
 status: {since: '2026-12-29T02:19:00Z', phase: Inspecting, message: The temporary server is ready., temporarySet: recovery-1,
   inspection: {until: '2026-12-29T02:18:00Z', expires: '2026-12-30T02:19:00Z', observedGeneration: 1}}
 ---
+# An online upgrade after its rehearsal. Its copy is left out, so that the lists of databases are as recorded.
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Upgrade
+metadata: {name: reports, namespace: shop}
+spec: {unitSet: reports, version: '18.6', stage: Prepare}
+status: {since: '2026-12-29T02:19:00Z', phase: Following, message: reports takes the writes. reports-next follows with a lag of 40 ms., observedGeneration: 1,
+  writer: reports, reversible: true, fromVersion: '17.10', replication: {state: Following, lagMillis: 40, checkedAt: '2026-12-29T02:19:00Z'}}
+---
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Upgrade
+metadata: {name: reports-rehearsal, namespace: shop}
+spec: {unitSet: reports, version: '18.6', stage: Rehearse}
+status: {since: '2026-12-29T02:10:00Z', phase: Succeeded, message: The rehearsal has passed., observedGeneration: 1, writer: reports, fromVersion: '17.10',
+  conversionSeconds: 95, notes: [Two indexes are rebuilt.], obstacles: [Table public.visits has no primary key.]}
+---
 # A user whose UnitSet was deleted.
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: DatabaseUser

@@ -133,6 +133,7 @@ record ApiProbe(
             "/backups",
             "/backup-schedules",
             "/recoveries",
+            "/upgrades",
             "/units/" + name + "-0/activity",
             "/units/" + name + "-0/metrics")) {
       probes.add(read(Right.VIEW, set + part, get));

@@ -59,7 +59,9 @@ abstract class NameApiCases extends WithTickets {
                     .ok()
                     .path("offers")
                     .valueStream())
-            .map(offer -> "operation." + offer.path("id").asText().replaceFirst("^action:", ""))
+            .map(offer ->
+                offer.path(offer.path("group").asText().equals("upgrade") ? "group" : "id"))
+            .map(name -> "operation." + name.asText().replaceFirst("^action:", ""))
             .distinct()
             .toList();
     assertThat(actions).contains("operation.switchover", "operation.rebuild-indexes");

@@ -173,6 +173,13 @@ public final class ObjectRisks {
               !deletes && changes("/bucket", "/prefix", "/endpoint"),
               REDUCES_RECOVERY,
               "leads to another place, which may lack its backups");
+      case "Upgrade" ->
+          add(
+              deletes
+                  ? List.of("Cutover", "Finish").contains(before.path("stage").asText())
+                  : changes("/stage"),
+              INTERRUPTS_CLIENTS,
+              "may pause the writes, and disconnect the clients");
       case "Plugin", "Project", "GrpcCall", "DatabaseUser" -> {}
       // The kinds of topologies come from plugins, and share these fields.
       default ->

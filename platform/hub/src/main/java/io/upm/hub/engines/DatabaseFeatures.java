@@ -8,6 +8,7 @@ import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.engines.backup.RecoveryRoutes;
 import io.upm.hub.engines.database.ConnectionRoutes;
 import io.upm.hub.engines.database.FleetListRoutes;
+import io.upm.hub.engines.database.OnlineUpgradeRoutes;
 import io.upm.hub.engines.database.OperationRoutes;
 import io.upm.hub.engines.database.ParameterRoutes;
 import io.upm.hub.engines.database.ProvisionRoutes;
@@ -60,6 +61,7 @@ public final class DatabaseFeatures implements AutoCloseable {
     new UnitSetRoutes(sets, statuses).addTo(routes);
     new OperationRoutes(sets, statuses).addTo(routes);
     new UpgradeCheckRoutes(sets).addTo(routes);
+    new OnlineUpgradeRoutes(sets).addTo(routes);
     new TimelineRoutes(sets, statuses, audit).addTo(routes);
     new ParameterRoutes(sets).addTo(routes);
     new ConnectionRoutes(sets, statuses, audit).addTo(routes);

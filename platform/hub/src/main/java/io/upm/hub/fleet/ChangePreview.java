@@ -3,6 +3,7 @@ package io.upm.hub.fleet;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.Backup;
 import io.upm.api.UnitSet;
+import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.HubJson;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
@@ -94,8 +95,7 @@ public final class ChangePreview {
   public static ChangePreview of(PlannedChange change) {
     var effects = new ArrayList<Effect>();
     for (ClusterWrite write : change.writes()) {
-      ClusterWrite.Written written =
-          write.sendTo(change.cluster(), ClusterWrite.Mode.DRY_RUN, change.requestFields());
+      ClusterWrite.Written written = dryRun(change, write, effects);
       JsonNode before =
           write.verb() == ClusterWrite.Verb.CREATE || write.kind().equals("Secret")
               ? HubJson.object()
@@ -108,6 +108,28 @@ public final class ChangePreview {
               written.warnings()));
     }
     return new ChangePreview(change, effects);
+  }
+
+  /**
+   * A dry run deletes nothing, so the creation of a successor finds its name taken. The API server
+   * checks that last.
+   */
+  private static ClusterWrite.Written dryRun(
+      PlannedChange change, ClusterWrite write, List<Effect> earlier) {
+    try {
+      return write.sendTo(change.cluster(), ClusterWrite.Mode.DRY_RUN, change.requestFields());
+    } catch (ApiProblem problem) {
+      boolean replaces =
+          write.verb() == ClusterWrite.Verb.CREATE
+              && earlier.stream()
+                  .map(Effect::write)
+                  .filter(one -> one.verb() == ClusterWrite.Verb.DELETE)
+                  .anyMatch(one -> one.objectPath().equals(write.objectPath()));
+      if (!replaces || problem.reason() != ApiProblem.Reason.CONFLICT) {
+        throw problem;
+      }
+      return new ClusterWrite.Written(write.body(), List.of());
+    }
   }
 
   public List<Effect> effects() {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class MessageLiterals {
   private static final Set<String> MESSAGE_FIELDS =
-      Set.of("message", "problem", "reason", "remains", "verified", "warnings");
+      Set.of("message", "obstacles", "problem", "reason", "remains", "verified", "warnings");
 
   private static final Pattern BEFORE_VALUE =
       Pattern.compile(

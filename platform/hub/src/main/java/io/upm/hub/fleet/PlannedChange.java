@@ -15,6 +15,9 @@ import java.util.function.Supplier;
  * about them.
  */
 public final class PlannedChange {
+  /** The action of an upgrade in place, of a rehearsal, and of each step of an online upgrade. */
+  public static final String UPGRADE_ACTION = "operation.upgrade";
+
   private final UserCluster cluster;
   private final String action;
   private final String project;

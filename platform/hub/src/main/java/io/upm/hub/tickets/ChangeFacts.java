@@ -1,5 +1,6 @@
 package io.upm.hub.tickets;
 
+import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.operations.plan.Risk;
 import java.util.List;
@@ -15,6 +16,8 @@ record ChangeFacts(
   ChangeFacts {
     // The tickets that 0.2.0 has stored have none.
     risks = Objects.requireNonNullElse(risks, List.of());
+    // An upgrade in place replaces Pods. Whichever rule covers it must cover the online one too.
+    replacesPods |= action.equals(PlannedChange.UPGRADE_ACTION);
   }
 
   ChangeFacts(String action, TicketTarget target, boolean mayLoseData, boolean replacesPods) {

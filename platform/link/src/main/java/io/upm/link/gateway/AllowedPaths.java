@@ -15,8 +15,12 @@ final class AllowedPaths {
   private static final String CORE = "/api/v1" + IN_NAMESPACE;
   private static final String UPM_OBJECTS =
       UPM + "/v[a-z0-9]+(" + IN_NAMESPACE + ")?/(?!namespaces\\b)[a-z]+";
-  private static final String RECOVERIES =
-      "/apis/" + Pattern.quote(Names.PLATFORM_GROUP) + "/v[a-z0-9]+" + IN_NAMESPACE + "/recoveries";
+  private static final String PLATFORM_OBJECTS =
+      "/apis/"
+          + Pattern.quote(Names.PLATFORM_GROUP)
+          + "/v[a-z0-9]+"
+          + IN_NAMESPACE
+          + "/(recoveries|upgrades)";
   private static final String BINDINGS =
       "/apis/rbac\\.authorization\\.k8s\\.io/v1(/clusterrolebindings|("
           + IN_NAMESPACE
@@ -28,7 +32,7 @@ final class AllowedPaths {
               anyOf(
                   UPM + "(/v[a-z0-9]+)?",
                   UPM_OBJECTS + "(/" + NAME + ")?",
-                  RECOVERIES + "(/" + NAME + ")?",
+                  PLATFORM_OBJECTS + "(/" + NAME + ")?",
                   CORE + "/(pods|services|events|persistentvolumeclaims)(/" + NAME + ")?",
                   CORE + "/pods/" + NAME + "/log",
                   CORE + "/secrets/" + NAME,
@@ -36,13 +40,16 @@ final class AllowedPaths {
                   "/apis/discovery\\.k8s\\.io/v1" + IN_NAMESPACE + "/endpointslices",
                   "/apis/storage\\.k8s\\.io/v1/storageclasses",
                   BINDINGS + "(/" + NAME + ")?"),
-          "POST", anyOf(UPM_OBJECTS, RECOVERIES, CORE + "/secrets", BINDINGS),
+          "POST", anyOf(UPM_OBJECTS, PLATFORM_OBJECTS, CORE + "/secrets", BINDINGS),
           "PATCH",
-              anyOf(UPM_OBJECTS + "/" + NAME, RECOVERIES + "/" + NAME, CORE + "/secrets/" + NAME),
+              anyOf(
+                  UPM_OBJECTS + "/" + NAME,
+                  PLATFORM_OBJECTS + "/" + NAME,
+                  CORE + "/secrets/" + NAME),
           "DELETE",
               anyOf(
                   UPM_OBJECTS + "/" + NAME,
-                  RECOVERIES + "/" + NAME,
+                  PLATFORM_OBJECTS + "/" + NAME,
                   CORE + "/(pods|persistentvolumeclaims|secrets)/" + NAME,
                   BINDINGS + "/" + NAME));
 

@@ -118,7 +118,7 @@ record CapacityOperations(RequestedSet set) {
           String version = fields.requiredVersion("version");
           boolean withoutBackup = fields.flag("withoutBackup").orElse(false);
           var planner = new UpgradePlanner(set.planner(), version, fields.text("image"));
-          return set.change("operation.upgrade")
+          return set.change(PlannedChange.UPGRADE_ACTION)
               .following(
                   withoutBackup
                       ? planner.upgradeWithoutBackup(Instant.now())

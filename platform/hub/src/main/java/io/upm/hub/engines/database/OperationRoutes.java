@@ -16,6 +16,7 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.MovedSourceGuard;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
+import io.upm.hub.engines.set.UpgradeCopy;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.PlannedChange;
@@ -73,13 +74,19 @@ public record OperationRoutes(RequestedSet.Finder sets, SetStatusReader statuses
   }
 
   private List<SetOperation> operations(RequestedSet set, Snapshot snapshot) {
+    Optional<UpgradeCopy> copy = UpgradeCopy.of(set.cluster(), set.set());
     return Stream.of(
             TopologyOperations.of(set, snapshot),
             new LifecycleOperations(set, snapshot, new MovedSourceGuard(sets.fleet())).all(),
             new CapacityOperations(set).all(),
+            new OnlineUpgradeOperations(set).all(),
             new PolicyOperations(set).all(),
             ActionOperations.of(set, snapshot).all())
         .flatMap(List::stream)
+        .map(operation -> {
+          String action = "operation." + operation.id().replaceFirst("^action:", "");
+          return operation.unless(copy.flatMap(one -> one.refusalOf(action)));
+        })
         .toList();
   }
 

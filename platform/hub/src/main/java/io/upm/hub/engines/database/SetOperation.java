@@ -37,10 +37,18 @@ record SetOperation(
     LIFECYCLE,
     @JsonProperty("capacity")
     CAPACITY,
+    @JsonProperty("upgrade")
+    UPGRADE,
     @JsonProperty("policy")
     POLICY,
     @JsonProperty("engine")
     ENGINE
+  }
+
+  /** Returns this operation with a further obstacle, which comes first. */
+  SetOperation unless(Optional<String> refusal) {
+    return new SetOperation(
+        id, group, permission, description, mayLoseData, form, refusal.or(() -> obstacle), planner);
   }
 
   /** Runs a guard of {@code upm-operations}, and returns its refusal. */

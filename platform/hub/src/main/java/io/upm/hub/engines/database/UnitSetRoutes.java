@@ -14,6 +14,7 @@ import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.engines.set.UnitSetRow;
+import io.upm.hub.engines.set.UpgradeCopy;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ManifestText;
 import io.upm.hub.fleet.PlannedChange;
@@ -50,6 +51,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       @Nullable String pluginVersion,
       @Nullable String managedBy,
       @Nullable String proxyOf,
+      @Nullable String copyOf,
       List<HubPermission> permissions) {}
 
   public void addTo(ClusterRoutes routes) {
@@ -114,6 +116,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             pinned.isEmpty() ? null : pinned,
             GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),
+            UpgradeCopy.of(cluster, set).map(UpgradeCopy::original).orElse(null),
             cluster
                 .cluster()
                 .reviews()

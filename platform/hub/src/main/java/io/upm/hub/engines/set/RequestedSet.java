@@ -160,7 +160,17 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
         .isPresent();
   }
 
+  /**
+   * Begins a change of this set.
+   *
+   * @throws ApiProblem if it is the copy in an upgrade, and only the runtime may do that to it
+   */
   public PlannedChange change(String action) {
+    UpgradeCopy.of(cluster, set)
+        .flatMap(copy -> copy.refusalOf(action))
+        .ifPresent(reason -> {
+          throw ApiProblem.conflict(reason);
+        });
     PlannedChange change =
         new PlannedChange(cluster, action, project(), name()).editing(edited(cluster, set));
     return isStandby() && !isTakingOver() ? change.onStandby() : change;

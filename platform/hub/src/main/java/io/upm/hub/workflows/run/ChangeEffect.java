@@ -39,11 +39,12 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
     if (ofSet.state() != WrittenObject.State.DONE) {
       return ofSet;
     }
+    // An object that is done has a message only if it names the user's next step.
     return written.stream()
         .filter(WrittenObject::isReadBack)
         .flatMap(object -> Stream.concat(Stream.of(object), ownerOf(object, cluster).stream()))
         .map(object -> progressOf(object, cluster))
-        .filter(progress -> progress.state() != WrittenObject.State.DONE)
+        .filter(progress -> !progress.equals(WrittenObject.Progress.DONE))
         .findFirst()
         .orElse(ofSet);
   }

@@ -23,7 +23,15 @@ public record WrittenObject(
   static final String FIELD = "written";
 
   private static final Set<String> KINDS_WITH_STATUS =
-      Set.of("GrpcCall", "Backup", "Recovery", "Plugin", "Database", "DatabaseUser", "Project");
+      Set.of(
+          "GrpcCall",
+          "Backup",
+          "Recovery",
+          "Upgrade",
+          "Plugin",
+          "Database",
+          "DatabaseUser",
+          "Project");
 
   /** How far the operator has got. */
   public record Progress(State state, String message) {
@@ -119,6 +127,7 @@ public record WrittenObject(
       case "GrpcCall" -> ofCall(live.path("status"));
       case "Backup" -> ofBackup(live);
       case "Recovery" -> ofRecovery(live.path("status"));
+      case "Upgrade" -> ofUpgrade(live);
       case "Plugin" -> ofPlugin(live);
       case "UnitSet" -> Progress.DONE;
       default -> ofReadiness(live);
@@ -178,6 +187,48 @@ public record WrittenObject(
     return inspection.has("refusal")
         ? report(State.FAILED, "has refused the target", inspection.path("refusal").asText())
         : Progress.DONE;
+  }
+
+  /**
+   * A step ends where the Upgrade needs another change of the user. Its ticket would otherwise keep
+   * the ticket of that change from running.
+   */
+  private Progress ofUpgrade(JsonNode upgrade) {
+    JsonNode status = upgrade.path("status");
+    String message = status.path("message").asText();
+    String phase = status.path("phase").asText();
+    boolean created = verb == ClusterWrite.Verb.CREATE;
+    if (phase.equals("Failed")) {
+      return report(created ? State.FAILED_REPEATABLY : State.FAILED, "has failed", message);
+    }
+    if (phase.equals("Succeeded")) {
+      return Progress.DONE;
+    }
+    if (upgrade.at("/metadata/generation").asLong() > generation) {
+      return created && status.has("replication")
+          ? Progress.DONE
+          : report(State.UNKNOWN, "was changed again before its result was known", "");
+    }
+    if (status.path("observedGeneration").asLong() < generation) {
+      return report(State.WAITING, "has not been reconciled yet", "");
+    }
+    if (!status.path("requiredParameters").isEmpty()) {
+      return report(State.DONE, "now waits until you apply its required parameters", "");
+    }
+    boolean finishes = upgrade.at("/spec/stage").asText().equals("Finish");
+    if (finishes && phase.equals("AwaitingVersion")) {
+      return report(State.DONE, "now waits until you set the version", "");
+    }
+    if (readyCondition(upgrade).path("status").asText().equals("True")
+        || (finishes && phase.equals("Finishing"))) {
+      return Progress.DONE;
+    }
+    return status.has("refusal")
+        ? report(
+            State.FAILED,
+            "tries again each minute until you take this step back, which has failed",
+            status.at("/refusal/message").asText())
+        : report(State.WAITING, "is running", message);
   }
 
   private Progress ofTestRestore(JsonNode trial) {
