@@ -75,3 +75,38 @@ test('the review of an upgrade announces its backup in Chinese', async () => {
   await see(dialog.getByRole('button', { name: '升级版本', exact: true, disabled: false }));
   await checkPage(page, 'database-upgrade-zh');
 });
+
+test('an online upgrade shows both sets, and its cutover can be taken back', async () => {
+  const page = await openAs('olivia', '/databases/local/shop/reports');
+  const dialog = page.getByRole('dialog');
+  await page.getByRole('link', { name: 'Show the upgrade' }).click();
+  const side = (name: string) => page.getByRole('group', { name, exact: true });
+  await see(side('reports').getByText('Takes the writes'));
+  await see(side('reports').getByText('17.10'));
+  await see(side('reports-next').getByText('18.6'));
+  await see(page.getByText('Lag 40 ms'));
+  await see(page.getByText('Open: the previous version gets all writes.'));
+  await see(page.getByText('1 min 35 sec'));
+  await see(page.getByText('Table public.visits has no primary key.'));
+  await see(button(page, 'Cancel the upgrade'));
+  await checkPage(page, 'database-upgrade-online');
+
+  for (const step of ['Cut over', 'Roll back']) {
+    await button(page, step).click();
+    await see(dialog.getByText('Writes pause for some seconds'));
+    await checkPage(page, `database-upgrade-${step.replace(' ', '-').toLowerCase()}`);
+    await button(dialog, step).click();
+    await dialog.waitFor({ state: 'detached' });
+  }
+  await see(button(page, 'Cut over'));
+
+  await page.goto(OPERATIONS);
+  await button(page, 'Upgrade').first().click();
+  await field(dialog, 'Version').fill('18.6');
+  await see(dialog.getByText('18.6 is of a later release series'));
+  await checkPage(page, 'database-upgrade-later-series');
+  await button(dialog, 'Rehearse').click();
+  await page.waitForURL(/orders\/upgrade$/);
+  await button(dialog, 'Review').click();
+  await see(dialog.getByText('Rehearse the upgrade of orders from 17.10 to 18.6.'));
+});

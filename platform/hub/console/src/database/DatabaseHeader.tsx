@@ -75,6 +75,12 @@ export function DatabaseHeader({ tab }: { tab: string }) {
                 {t('header.proxyOf')} <Link to={databasePath({ ...path, name: detail.proxyOf })}>{detail.proxyOf}</Link>
               </span>
             )}
+            {detail.copyOf && (
+              <span>
+                {t('upgrade.copyOf')}{' '}
+                <Link to={databasePath({ ...path, name: detail.copyOf }, 'upgrade')}>{detail.copyOf}</Link>
+              </span>
+            )}
           </div>
         }
         actions={

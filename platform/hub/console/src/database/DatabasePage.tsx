@@ -23,6 +23,7 @@ const TABS = new Map<string, ComponentType>([
   ['logs', lazy(() => import('./logs/LogsTab'))],
   ['metrics', lazy(() => import('./metrics/MetricsTab'))],
   ['operations', lazy(() => import('./operations/OperationsTab'))],
+  ['upgrade', lazy(() => import('./upgrade/UpgradeTab'))],
   ['backups', lazy(() => import('./backups/BackupsTab'))],
   ['parameters', lazy(() => import('./parameters/ParametersTab'))],
   ['access', lazy(() => import('./access/AccessTab'))],
@@ -85,6 +86,7 @@ function TabBar({ current }: { current: string }) {
     activity: detail.capabilities?.includes('activity') === false,
     access: engine && !engine.databases && !engine.users,
     backups: engine && !detail.capabilities?.includes('backups') && !engine.actions.some(isBackup),
+    upgrade: Boolean(detail.copyOf) || !detail.capabilities?.some((id) => id === 'backups' || id === 'onlineUpgrade'),
   };
   const running = detail.status.calls.length;
   return (

@@ -11,6 +11,7 @@ import { ChangeDialog } from '../../shared/ChangeDialog';
 import { Dialog } from '../../shared/Dialog';
 import { databasePath } from '../../shared/paths';
 import { useDatabase, useOperations } from '../context';
+import { LaterSeriesNotice } from '../upgrade/notices';
 import { ACTION_PREFIX, useOfferText } from './offers';
 import { useUpgradeReview } from './useUpgradeReview';
 import { useEdit } from '../../shared/edit';
@@ -73,6 +74,7 @@ function OfferDialog({ offer, preset, onClose }: Props & { offer: OperationOffer
         />
       )}
       <SchemaForm schema={schema} value={parameters} onChange={setParameters} errors={errors} />
+      {offer.id === 'upgrade' && <LaterSeriesNotice parameters={parameters} />}
     </>
   );
   return (

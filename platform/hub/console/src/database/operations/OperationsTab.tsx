@@ -7,6 +7,7 @@ import type { OperationOffer } from '../../api';
 import { QueryState } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { useDatabase, useOperations } from '../context';
+import { RunningUpgradeNotice } from '../upgrade/notices';
 import { useUrlSetting } from '../useUrlSetting';
 import { useOfferDenial, useOfferText } from './offers';
 import { isActive, OperationHistory, OperationRun } from './OperationRuns';
@@ -22,6 +23,7 @@ export default function OperationsTab() {
     <QueryState query={useOperations()}>
       {({ offers, items, progress }) => (
         <>
+          <RunningUpgradeNotice />
           {progress && (
             <Alert
               variant="info"

@@ -21,6 +21,7 @@ import { StandbySection } from './StandbySection';
 import { StartupProgress } from './StartupProgress';
 import { TopologySection } from './TopologySection';
 import { RemedyButton } from '../RemedyButton';
+import { RunningUpgradeNotice } from '../upgrade/notices';
 import './summary.css';
 import { Message } from '../../shared/Message';
 
@@ -50,6 +51,7 @@ export default function SummaryTab() {
         </>
       )}
       <OpenTickets />
+      <RunningUpgradeNotice />
       <StandbySection />
       {!isSingle && <TopologySection />}
       <div className="upm-db-columns">
