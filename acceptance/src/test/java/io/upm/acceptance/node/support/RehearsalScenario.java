@@ -42,7 +42,7 @@ public abstract class RehearsalScenario {
       set.sql("shop", upgrade.remedy());
       assertThat(run(set, "--to", upgrade.to(), "--rehearse", "--keep").expect(0).out())
           .contains("The rehearsal has passed", "is kept");
-      String copy = set.site.address(COPY + "-readwrite");
+      String copy = set.cluster.podAddress(COPY + "-0");
       assertThat(set.sqlAt(copy, "shop", "SELECT version()").getFirst()).contains(upgrade.to());
       assertThat(
               set.sqlAt(

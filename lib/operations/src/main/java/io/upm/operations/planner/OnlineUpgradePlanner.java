@@ -55,9 +55,11 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
     return find(name() + REHEARSAL_SUFFIX);
   }
 
+  /** One set may have the name of another one's rehearsal. */
   private Optional<Upgrade> find(String name) {
     return NamespaceReader.ifReadable(() -> sets.cluster().find(Upgrade.class, name))
-        .flatMap(one -> one);
+        .flatMap(one -> one)
+        .filter(upgrade -> upgrade.getSpec().unitSet().equals(name()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.upm.cli.change;
 
+import io.upm.api.Names;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.upm.api.ConditionTypes;
@@ -61,9 +62,14 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
         .forEach(obstacle -> change.print("Obstacle to an online upgrade: " + obstacle));
     if (isKept(done)) {
       change.print(
-          "UnitSet %s is kept, with the passwords of %s. To delete it, run: %s"
-              .formatted(done.copyName(), name, command("--rehearse --cancel")));
+          "UnitSet %s is kept at %s, with the passwords of %s. To delete it, run: %s"
+              .formatted(done.copyName(), hostOf(done), name, command("--rehearse --cancel")));
     }
+  }
+
+  private static String hostOf(Upgrade rehearsal) {
+    String copy = rehearsal.copyName();
+    return Names.host(Names.unit(copy, 0), Names.headlessService(copy), rehearsal.getMetadata().getNamespace());
   }
 
   private static boolean isKept(Upgrade upgrade) {

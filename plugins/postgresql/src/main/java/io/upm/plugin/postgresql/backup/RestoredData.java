@@ -162,7 +162,7 @@ record RestoredData(
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
     for (String hex : Files.readAllLines(upgraded)) {
       String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
-      runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(), context);
+      runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(database), context);
     }
     return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
   }

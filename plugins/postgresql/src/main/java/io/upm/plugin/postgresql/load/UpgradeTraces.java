@@ -1,5 +1,7 @@
 package io.upm.plugin.postgresql.load;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,13 +82,22 @@ public final class UpgradeTraces {
         .formatted(name);
   }
 
+  /** Returns the name of a database's schema, publication, slot and subscription. */
+  public static String objectName(String database) {
+    return PREFIX
+        + UUID.nameUUIDFromBytes(database.getBytes(StandardCharsets.UTF_8))
+            .toString()
+            .replace("-", "")
+            .substring(0, 12);
+  }
+
   /** Returns all statements for one database of a restored server, each on one line. */
-  public static List<String> removalFromRestoredDatabase() {
+  public static List<String> removalFromRestoredDatabase(String database) {
     return Stream.of(
             List.of("SET role = none", "SET default_transaction_read_only = off"),
             UNFENCE,
             UNSUBSCRIBE,
-            List.of(RestrictedRole.dropAllStatement(PREFIX + ".*"), DROP_OBJECTS, FORGET))
+            List.of(RestrictedRole.dropAllStatement(objectName(database)), DROP_OBJECTS, FORGET))
         .flatMap(List::stream)
         .map(statement -> statement.replace('\n', ' '))
         .toList();

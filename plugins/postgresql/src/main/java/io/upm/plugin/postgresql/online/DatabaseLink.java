@@ -36,7 +36,7 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
     if (hasSubscription(session, database)) {
       LoadSettings.reset(session, session.value("SELECT current_user"));
       session.run(String.join("; ", UpgradeTraces.UNSUBSCRIBE));
-      RestrictedRole.dropAll(session, UpgradeServer.objectName(database));
+      RestrictedRole.dropAll(session, UpgradeTraces.objectName(database));
     }
   }
 
@@ -44,7 +44,7 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
     return ImportCatalog.isTrue(
         session,
         "EXISTS (SELECT FROM pg_subscription WHERE subname = '%s')"
-            .formatted(UpgradeServer.objectName(database)));
+            .formatted(UpgradeTraces.objectName(database)));
   }
 
   /** Continues the replication, or starts a new copy if it may have a gap. */
@@ -230,6 +230,6 @@ record DatabaseLink(UpgradeServer writer, UpgradeServer fenced, String database)
   }
 
   private String name() {
-    return UpgradeServer.objectName(database);
+    return UpgradeTraces.objectName(database);
   }
 }

@@ -51,7 +51,7 @@ record SchemaFreeze(SqlSession session, String name) {
       """;
 
   static SchemaFreeze of(UpgradeServer server, String database) throws SQLException {
-    return new SchemaFreeze(server.in(database), UpgradeServer.objectName(database));
+    return new SchemaFreeze(server.in(database), UpgradeTraces.objectName(database));
   }
 
   void refuseDdl() throws SQLException {

@@ -200,15 +200,6 @@ final class UpgradeServer implements AutoCloseable {
             .formatted(UpgradeTraces.setting(UpgradeTraces.LINK)));
   }
 
-  /** Returns the name of a database's schema, publication, slot and subscription. */
-  static String objectName(String database) {
-    return UpgradeTraces.PREFIX
-        + UUID.nameUUIDFromBytes(database.getBytes(StandardCharsets.UTF_8))
-            .toString()
-            .replace("-", "")
-            .substring(0, 12);
-  }
-
   /** Drops the upgrade's slots whose names begin like this. */
   void dropSlots(String prefix) throws SQLException {
     String slots = " FROM pg_replication_slots WHERE slot_name ~ '^%s'".formatted(prefix);
@@ -221,9 +212,9 @@ final class UpgradeServer implements AutoCloseable {
 
   /** It waits for the transactions that are open. */
   void recreateSlot(String database) throws SQLException {
-    dropSlots(objectName(database));
+    dropSlots(UpgradeTraces.objectName(database));
     in(database)
-        .run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", objectName(database));
+        .run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", UpgradeTraces.objectName(database));
   }
 
   /** Waits until no failover can lose what the server has committed by now. */
