@@ -12,6 +12,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.Recovery;
 import io.upm.api.SharedPodTemplate;
+import io.upm.api.Upgrade;
 import io.upm.api.UpmResource;
 import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
@@ -33,6 +34,7 @@ import io.upm.runtime.provision.DatabaseUserReconciler;
 import io.upm.runtime.recovery.RecoveryReconciler;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -132,6 +134,9 @@ final class Controllers implements AutoCloseable {
         if (ServedKinds.isServed(client, Recovery.class)) {
           reconcilers.recoveries().ifPresent(recoveries -> register(recoveries, settings(scope)));
         }
+        if (ServedKinds.isServed(client, Upgrade.class)) {
+          reconcilers.upgrades().ifPresent(upgrades -> register(upgrades, settings(scope)));
+        }
       }
     }
     if (isCrdInstalled(client, Names.PROVISION_VERSION, USERS)) {
@@ -169,8 +174,8 @@ final class Controllers implements AutoCloseable {
   }
 
   /**
-   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries and Plugins are
-   * optional.
+   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades and Plugins
+   * are optional.
    */
   record Reconcilers(
       UnitSetReconciler unitSets,
@@ -181,6 +186,7 @@ final class Controllers implements AutoCloseable {
       ScheduleReconciler schedules,
       Optional<StoreReconciler> stores,
       Optional<RecoveryReconciler> recoveries,
+      Optional<UpgradeReconciler> upgrades,
       DatabaseReconciler databases,
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}

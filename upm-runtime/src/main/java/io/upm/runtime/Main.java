@@ -51,6 +51,7 @@ import io.upm.runtime.topology.TopologyLoops;
 import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.unit.UnitReconciler;
 import io.upm.runtime.unitset.UnitSetReconciler;
+import io.upm.runtime.upgrade.UpgradeReconciler;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
@@ -166,6 +167,9 @@ public final class Main {
                         schedules,
                         Optional.of(stores),
                         Optional.of(new RecoveryReconciler(environment(client, "recovery"))),
+                        Optional.of(
+                            new UpgradeReconciler(
+                                environment(client, "upgrade"), plugins, objects)),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

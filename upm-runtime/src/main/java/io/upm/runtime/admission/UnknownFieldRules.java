@@ -15,6 +15,7 @@ import io.upm.api.SharedPodTemplate;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnknownFields;
+import io.upm.api.Upgrade;
 import io.upm.api.UpmResource;
 import io.upm.spi.Problem;
 import java.util.List;
@@ -39,6 +40,7 @@ final class UnknownFieldRules {
           DatabaseUser.class,
           SharedPodTemplate.class,
           Recovery.class,
+          Upgrade.class,
           Plugin.class);
 
   private UnknownFieldRules() {}

@@ -79,14 +79,16 @@ final class ProvisionObserver {
         declared.duplicates(others, provision.map(Provision::anywhere).orElse(""));
     Optional<TopologyState> topology = type.flatMap(one -> topologies.state(one, namespace, set));
     PrimaryUnit primary =
-        topology.filter(state -> state.standby().isStandby()).isPresent()
-            ? PrimaryUnit.ofStandby(set)
-            : PrimaryUnit.pick(
-                set,
-                units.stream().map(ProvisionObserver::candidate).toList(),
-                topology
-                    .map(TopologyState::source)
-                    .or(() -> engine.flatMap(one -> firstIndependentUnit(set, units, one))));
+        type.flatMap(one -> topologies.clientRoute(one, namespace, set)).isPresent()
+            ? PrimaryUnit.inUpgrade(set)
+            : topology.filter(state -> state.standby().isStandby()).isPresent()
+                ? PrimaryUnit.ofStandby(set)
+                : PrimaryUnit.pick(
+                    set,
+                    units.stream().map(ProvisionObserver::candidate).toList(),
+                    topology
+                        .map(TopologyState::source)
+                        .or(() -> engine.flatMap(one -> firstIndependentUnit(set, units, one))));
     List<String> systemUsers =
         any.flatMap(EngineContainer::of)
             .flatMap(container -> engine.map(one -> AccountUsers.all(one.descriptor(), container)))

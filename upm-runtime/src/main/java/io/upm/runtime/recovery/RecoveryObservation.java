@@ -14,6 +14,7 @@ import io.upm.api.UnitStatus;
 import io.upm.operations.backup.Retention;
 import io.upm.operations.planner.NamespaceReader;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.StepCalls;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,12 @@ record RecoveryObservation(
 
   static RecoveryStatus statusOf(Recovery recovery, Instant now) {
     return Objects.requireNonNullElseGet(recovery.getStatus(), () -> RecoveryStatus.pending(now));
+  }
+
+  StepCalls stepCalls() {
+    var objects = new RecoveryObjects(recovery);
+    return new StepCalls(
+        objects.setName(), objects::metadata, calls, recovery.getSpec().unitSet(), now);
   }
 
   List<String> readyUnits() {

@@ -7,6 +7,8 @@ import io.upm.runtime.kube.LegacyOperator;
 import io.upm.runtime.topology.TopologyStatusWriter.StatusConflictException;
 import io.upm.runtime.topology.catalog.ManagedTopology;
 import io.upm.runtime.topology.catalog.ObjectKey;
+import io.upm.runtime.topology.routing.RoutePlan;
+import io.upm.runtime.topology.routing.TopologyServices;
 import io.upm.spi.PluginException;
 import java.time.Duration;
 import java.util.Collection;
@@ -191,6 +193,7 @@ final class TopologyReconciler implements AutoCloseable {
             current.get(), legacyOperator.noteOnce(current.get().raw()).stream().toList());
         return RequeuePolicy.IDLE_INTERVAL;
       }
+      followClientRoute(current.get());
       return reconcileOnce(
           new ReconcileContext(
               current.get(), controller.topology(key), actor.readMemory(current.get())));
@@ -212,6 +215,20 @@ final class TopologyReconciler implements AutoCloseable {
       statusWriter.invalidate();
       return requeue.afterFailure();
     }
+  }
+
+  /** It comes first, because this topology's own servers may be down for their upgrade. */
+  private void followClientRoute(TopologyResource object) {
+    subscription.route(ClientRoute.of(object));
+    subscription.wakeServed();
+    ClientRoute.otherServerOf(object)
+        .ifPresent(other -> {
+          ManagedTopology topology = controller.topology(key);
+          var labels = new RoutePlan.Labels(topology.kind().labelPrefix(), key.name());
+          dependencies
+              .router()
+              .copyTargets(new TopologyServices(object.raw(), labels, topology.ports()), other);
+        });
   }
 
   /**

@@ -18,6 +18,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.steps.Write;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.capability.ExportedDump;
 import io.upm.spi.capability.RecoveredData;
@@ -94,9 +95,9 @@ final class RecoveryWorld {
   /** Does what a runtime does that is killed before it writes the status. */
   RecoveryStatus reconcileWithoutStatus() {
     RecoveryDecision decision = DecideRecovery.decide(observe());
-    for (RecoveryDecision.Write write : decision.writes()) {
+    for (Write write : decision.writes()) {
       switch (write.object()) {
-        case GrpcCall call when write.verb() == RecoveryDecision.Verb.CREATE -> calls.add(call);
+        case GrpcCall call when write.verb() == Write.Verb.CREATE -> calls.add(call);
         case GrpcCall call -> {
           var json = new JsonMapper();
           call.setSpec(
@@ -105,8 +106,7 @@ final class RecoveryWorld {
                   GrpcCallSpec.class));
         }
         case UnitSet set ->
-            temporarySet =
-                Optional.of(set).filter(_ -> write.verb() == RecoveryDecision.Verb.CREATE);
+            temporarySet = Optional.of(set).filter(_ -> write.verb() == Write.Verb.CREATE);
         default -> logBackup = Optional.of((Backup) write.object());
       }
     }

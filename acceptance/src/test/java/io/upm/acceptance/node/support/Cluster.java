@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.client.dsl.FieldValidateable;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.upm.api.Names;
 import io.upm.testkit.DataSafety;
 import java.io.ByteArrayOutputStream;
 import java.net.HttpURLConnection;
@@ -462,7 +463,7 @@ public final class Cluster implements AutoCloseable {
   private static ResourceDefinitionContext context(String kind) {
     String version = kind.startsWith("Unit") ? "v1alpha2" : "v1alpha1";
     return new ResourceDefinitionContext.Builder()
-        .withGroup(GROUP)
+        .withGroup(kind.equals("Upgrade") ? Names.PLATFORM_GROUP : GROUP)
         .withVersion(version)
         .withKind(kind)
         .withPlural(kind.toLowerCase(java.util.Locale.ROOT) + "s")

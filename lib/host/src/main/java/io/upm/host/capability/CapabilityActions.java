@@ -22,6 +22,7 @@ import io.upm.spi.capability.Capability;
 import io.upm.spi.capability.ImportCapability;
 import io.upm.spi.capability.ImportParameters;
 import io.upm.spi.capability.LogArchiveCapability;
+import io.upm.spi.capability.OnlineUpgradeCapability;
 import io.upm.spi.capability.RecoveryCapability;
 import io.upm.spi.capability.RecoveryParameters;
 import io.upm.spi.capability.StandbyCapability;
@@ -79,6 +80,7 @@ public final class CapabilityActions {
       case StandbyCapability standby -> ofStandby(standby);
       case ActivityCapability activity -> ofActivity(activity);
       case UpgradeCheckCapability check -> List.of(ofUpgradeCheck(check, engine));
+      case OnlineUpgradeCapability upgrade -> OnlineUpgradeActions.of(upgrade);
     };
   }
 
@@ -209,8 +211,8 @@ public final class CapabilityActions {
     }
   }
 
-  /** The runtime repeats each failed call of a recovery, so a refusal must be a result. */
-  private static <P> BiFunction<P, ActionContext, ActionResult> withRefusal(
+  /** The runtime repeats each failed call of its own steps, so a refusal must be a result. */
+  static <P> BiFunction<P, ActionContext, ActionResult> withRefusal(
       BiFunction<P, ActionContext, ActionResult> work) {
     return (parameters, context) -> {
       try {

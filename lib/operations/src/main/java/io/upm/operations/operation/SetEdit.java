@@ -63,9 +63,11 @@ public final class SetEdit {
     if (image != null
         && !image.contains("{version}")
         && !version.equals(set.effectiveSpec().version())) {
-      throw refused(
-          "%s has its own image, %s. Add --image with an image that contains version %s"
-              .formatted(editedSet(), image, version));
+      String cause = "%s has its own image, %s.".formatted(editedSet(), image);
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "%s Add --image with an image that contains version %s".formatted(cause, version),
+          "%s Name an image that contains version %s.".formatted(cause, version));
     }
     spec.put("version", version);
   }
@@ -166,6 +168,11 @@ public final class SetEdit {
                   present.isEmpty() ? "none" : String.join(", ", present)));
     }
     spellings.forEach(spec.withObjectProperty("parameters")::putNull);
+  }
+
+  /** Whether the spec has the parameter, in any spelling. */
+  public boolean hasParameter(String name) {
+    return !spellings(name).isEmpty();
   }
 
   private List<String> spellings(String name) {

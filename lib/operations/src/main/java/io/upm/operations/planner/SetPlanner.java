@@ -18,6 +18,7 @@ import io.upm.operations.operation.SetEdit;
 import io.upm.operations.operation.Target;
 import io.upm.operations.operation.UndrainedSet;
 import io.upm.operations.status.ClusterReader;
+import io.upm.operations.status.StatusAssembly;
 import io.upm.operations.status.UnitSetRole;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +143,11 @@ public record SetPlanner(
     var plan = new OperationPlan();
     new RelatedSets(cluster, set, others, engines).planUnlinking(plan);
     plan.write(ObjectWrite.delete(set));
+    StatusAssembly.onlineUpgradeWarning(snapshot)
+        .ifPresent(running ->
+            plan.refuse(
+                OperationPlan.Reason.STATE,
+                running + " Its copy needs this set's Services and Secrets."));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion =

@@ -29,6 +29,7 @@ import io.upm.plugin.postgresql.config.PostgresRevisedDefaults;
 import io.upm.plugin.postgresql.engine.PostgresLifecycle;
 import io.upm.plugin.postgresql.importing.PostgresImporter;
 import io.upm.plugin.postgresql.live.PostgresSetVariable;
+import io.upm.plugin.postgresql.online.PostgresOnlineUpgrade;
 import io.upm.plugin.postgresql.provision.ApplyPostgresDatabase;
 import io.upm.plugin.postgresql.provision.ApplyPostgresUser;
 import io.upm.plugin.postgresql.provision.DropPostgresDatabase;
@@ -231,7 +232,8 @@ public final class PostgresPlugin implements EnginePlugin {
         ActivityCapability.readOnly()
             .withCancel(PostgresSessionSignals::cancel)
             .withTerminate(PostgresSessionSignals::terminate),
-        UpgradeCheckCapability.of(PrimaryDataCheck::run));
+        UpgradeCheckCapability.of(PrimaryDataCheck::run),
+        new PostgresOnlineUpgrade());
   }
 
   @Override

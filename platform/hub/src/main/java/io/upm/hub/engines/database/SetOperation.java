@@ -37,10 +37,18 @@ record SetOperation(
     LIFECYCLE,
     @JsonProperty("capacity")
     CAPACITY,
+    @JsonProperty("upgrade")
+    UPGRADE,
     @JsonProperty("policy")
     POLICY,
     @JsonProperty("engine")
     ENGINE
+  }
+
+  /** Returns this operation with a further obstacle, which comes first. */
+  SetOperation unless(Optional<String> refusal) {
+    return new SetOperation(
+        id, group, permission, description, mayLoseData, form, refusal.or(() -> obstacle), planner);
   }
 
   /** Runs a guard of {@code upm-operations}, and returns its refusal. */
@@ -49,7 +57,7 @@ record SetOperation(
       guard.run();
       return Optional.empty();
     } catch (ViewException e) {
-      return messageOf(e);
+      return Optional.of(e.apiMessage());
     }
   }
 
@@ -57,16 +65,8 @@ record SetOperation(
     try {
       return planner.get().obstacle();
     } catch (ViewException e) {
-      return messageOf(e);
+      return Optional.of(e.apiMessage());
     }
-  }
-
-  /** The operation that a remedy names is offered beside this one, so its command is left out. */
-  private static Optional<String> messageOf(ViewException refusal) {
-    return refusal
-        .remedy()
-        .map(ViewException.Remedy::cause)
-        .or(() -> Optional.ofNullable(refusal.getMessage()));
   }
 
   static Optional<String> when(boolean blocked, String reason) {

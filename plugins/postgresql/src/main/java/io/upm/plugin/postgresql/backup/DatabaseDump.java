@@ -12,6 +12,7 @@ import io.upm.plugin.postgresql.client.PostgresFailure;
 import io.upm.plugin.postgresql.client.PostgresLogin;
 import io.upm.plugin.postgresql.client.PostgresSession;
 import io.upm.plugin.postgresql.client.Quoted;
+import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionContext.Progress;
@@ -116,6 +117,10 @@ public final class DatabaseDump extends GuardedBackupAction<DatabaseDump.Paramet
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
     BackupSource.requireCurrentData(context);
+    if (!query(PostgresLogin.MAINTENANCE, UpgradeTraces.FIND, context).isEmpty()) {
+      throw PluginException.user(
+          "A dump would contain the triggers of the running online upgrade. Take a physical-backup, or finish or cancel the upgrade.");
+    }
     String named = Objects.requireNonNullElse(parameters.database(), "");
     List<String> names =
         named.isBlank()
