@@ -135,7 +135,8 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
 
   /** A change of the original that its copy can't get must not stop the replication's checks. */
   private static boolean isRoutine(Write write, UpgradeDecision decision) {
-    return write.verb() == Write.Verb.UPDATE && Set.of(Phase.FOLLOWING, Phase.PREPARING_MOVE).contains(decision.status().phase());
+    return write.verb() == Write.Verb.UPDATE
+        && Set.of(Phase.FOLLOWING, Phase.PREPARING_MOVE).contains(decision.status().phase());
   }
 
   /** A rehearsal leaves the route of a running online upgrade alone. */

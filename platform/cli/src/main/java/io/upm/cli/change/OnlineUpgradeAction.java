@@ -1,10 +1,10 @@
 package io.upm.cli.change;
 
-import io.upm.api.Names;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
@@ -69,7 +69,8 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
 
   private static String hostOf(Upgrade rehearsal) {
     String copy = rehearsal.copyName();
-    return Names.host(Names.unit(copy, 0), Names.headlessService(copy), rehearsal.getMetadata().getNamespace());
+    return Names.host(
+        Names.unit(copy, 0), Names.headlessService(copy), rehearsal.getMetadata().getNamespace());
   }
 
   private static boolean isKept(Upgrade upgrade) {

@@ -1,9 +1,9 @@
 package io.upm.plugin.postgresql.load;
 
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import io.upm.plugin.postgresql.client.PostgresSession;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**

@@ -16,8 +16,8 @@ record SchemaFreeze(SqlSession session, String name) {
   private static final String TRIGGER = UpgradeTraces.PREFIX + "fence";
 
   /**
-   * A proxy installs its own objects on each primary. An index that is built concurrently would stay
-   * behind if it were refused at its end.
+   * A proxy installs its own objects on each primary. An index that is built concurrently would
+   * stay behind if it were refused at its end.
    */
   private static final String FUNCTIONS =
       """

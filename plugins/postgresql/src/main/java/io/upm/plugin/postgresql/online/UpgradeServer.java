@@ -15,7 +15,6 @@ import io.upm.spi.action.ActionContext;
 import io.upm.spi.capability.UpgradeStep;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * The superuser's sessions on one primary, for one step of an upgrade. A session stays open until
@@ -214,7 +212,9 @@ final class UpgradeServer implements AutoCloseable {
   void recreateSlot(String database) throws SQLException {
     dropSlots(UpgradeTraces.objectName(database));
     in(database)
-        .run("SELECT pg_create_logical_replication_slot(?, 'pgoutput')", UpgradeTraces.objectName(database));
+        .run(
+            "SELECT pg_create_logical_replication_slot(?, 'pgoutput')",
+            UpgradeTraces.objectName(database));
   }
 
   /** Waits until no failover can lose what the server has committed by now. */
