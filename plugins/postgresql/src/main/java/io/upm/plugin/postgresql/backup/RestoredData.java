@@ -160,8 +160,15 @@ record RestoredData(
     statements.add(
         DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
-    for (String hex : Files.readAllLines(upgraded)) {
-      String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
+    List<String> databases =
+        Files.readAllLines(upgraded).stream()
+            .map(hex -> new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8))
+            .toList();
+    // The first removal takes the fence from all databases.
+    for (String database : databases) {
+      runSingleUser(data, database, List.of(UpgradeTraces.SKIP_SEQUENCE_VALUES), context);
+    }
+    for (String database : databases) {
       runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(database), context);
     }
     return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();

@@ -73,6 +73,17 @@ public final class UpgradeTraces {
           "SELECT format('ALTER DATABASE %%1$I RESET %s; ALTER DATABASE %%1$I RESET %s', datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
               .formatted(LINK, EPOCH));
 
+  /**
+   * A fenced database gets its sequences' values only every few seconds, so its rows may have later
+   * ones. This skips a million values, or half of those that are left.
+   */
+  public static final String SKIP_SEQUENCE_VALUES =
+      ("SELECT count(setval(seqrelid, (now + seqincrement * least(1000000, floor((CASE WHEN seqincrement > 0 THEN seqmax ELSE seqmin END - now) / seqincrement / 2)))::bigint))"
+              + " FROM pg_sequence, LATERAL (SELECT coalesce(pg_sequence_last_value(seqrelid), seqstart)::numeric) v(now), pg_database d"
+              + " WHERE NOT seqcycle AND datname = current_database() AND %s IS NOT NULL"
+              + " AND seqrelid IN (SELECT oid FROM pg_class WHERE relpersistence = 'p')")
+          .formatted(setting(FENCED));
+
   private UpgradeTraces() {}
 
   /** Returns an expression for a setting of the database {@code d}, which is null without it. */
