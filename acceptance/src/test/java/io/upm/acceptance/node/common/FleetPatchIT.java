@@ -1,5 +1,8 @@
 package io.upm.acceptance.node.common;
 
+import java.time.Duration;
+import java.nio.file.Path;
+import io.upm.acceptance.node.support.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
@@ -11,8 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Patches six sets in waves of 1, 2 and 3. The node has one image for all versions of a release
- * series, but the last set of wave 2 has its own, which doesn't exist in the new version.
+ * Patches six sets in waves of 1, 2 and 3. The node gets its one image of Redis under the name of
+ * the new version too. The last set of wave 2 has an own image, which lacks that version.
  */
 @Tag("side-by-side")
 @Tag("redis")
@@ -25,6 +28,8 @@ class FleetPatchIT {
 
   @Test
   void haltsAtABrokenImageAndResumesOnceThatIsFixed() {
+    loadRedisAs("upm.local/redis:" + NEW);
+    loadRedisAs("upm.local/own-redis:" + OLD);
     try (Cluster cluster = Cluster.inNamespace("acceptance-fleet")) {
       List<SmallRedis> sets =
           Stream.of("a", "b", "c", "d", "e", "f")
@@ -62,10 +67,19 @@ class FleetPatchIT {
     }
   }
 
+  private static void loadRedisAs(String name) {
+    Programs.Result result =
+        Programs.run(
+            Path.of("..").toAbsolutePath(),
+            Duration.ofMinutes(5),
+            List.of(Path.of("../images/build").toAbsolutePath().toString(), "redis-8", "--load", "--as", name));
+    assertThat(result.code()).as(result.output()).isZero();
+  }
+
   private static SmallRedis create(Cluster cluster, String name) {
     var set = new SmallRedis(cluster, name);
     set.apply(
-        name.equals(BROKEN) ? "image: 'upm.local/redis:{version}'" : "",
+        name.equals(BROKEN) ? "image: 'upm.local/own-redis:{version}'" : "",
         "}\nspec:",
         ", labels: {tier: prod}}\nspec:");
     return set;
