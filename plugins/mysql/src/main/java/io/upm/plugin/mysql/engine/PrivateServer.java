@@ -45,6 +45,9 @@ public final class PrivateServer implements AutoCloseable {
   private static final String ROW_PREFIX = "upm: ";
   private static final String RELAY_LOG = "relay";
 
+  /** The logs may create an account with it, although the parameter is gone by now. */
+  private static final String NATIVE_PASSWORD = "--loose-mysql-native-password=ON";
+
   private static final String USER = "upm.restore";
   private static final String ACCOUNT = "'%s'@'localhost'".formatted(USER);
 
@@ -72,6 +75,14 @@ public final class PrivateServer implements AutoCloseable {
   public static PrivateServer open(
       Instance instance, ProcessRunner processes, Path data, Path directory) {
     return start(instance, processes, directory, options(instance, data, directory));
+  }
+
+  /** Starts a server that has no authentication plugin which the unit's own server would lack. */
+  public static PrivateServer openAsConfigured(
+      Instance instance, ProcessRunner processes, Path data, Path directory) {
+    List<String> command = options(instance, data, directory);
+    command.remove(NATIVE_PASSWORD);
+    return start(instance, processes, directory, command);
   }
 
   /**
@@ -121,8 +132,7 @@ public final class PrivateServer implements AutoCloseable {
                 "--replica-sql-verify-checksum=ON",
                 // The original server has accepted every table.
                 "--innodb-strict-mode=OFF",
-                // The logs may create an account with it, although the parameter is gone by now.
-                "--loose-mysql-native-password=ON",
+                NATIVE_PASSWORD,
                 // A large value is longer in a statement than in a table.
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.

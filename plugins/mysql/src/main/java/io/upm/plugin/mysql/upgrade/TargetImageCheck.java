@@ -92,7 +92,7 @@ public final class TargetImageCheck implements ImageRehearsal {
     try {
       new DataDirectoryInitializer(context.processes(), MysqlDataLayout.of(small))
           .initialize(data, folder, new byte[0]);
-      return PrivateServer.open(small, context.processes(), data, folder);
+      return PrivateServer.openAsConfigured(small, context.processes(), data, folder);
     } catch (PluginException e) {
       throw PluginException.user(
           "MySQL %s doesn't start with the unit's configuration. Check spec.parameters: %s"
