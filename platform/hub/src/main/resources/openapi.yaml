@@ -4067,7 +4067,7 @@ components:
         since: {type: string, format: date-time, description: When this phase began.}
         cancelling: {type: boolean}
         message: {type: string, description: 'What happens now, or the outcome.'}
-        problem: {type: string, description: 'Why it has failed, or why its last step has, which UPM repeats each minute.'}
+        problem: {type: string, description: 'Why it has failed, or why its last step has.'}
         original: {$ref: '#/components/schemas/UpgradeSide'}
         copy: {$ref: '#/components/schemas/UpgradeSide'}
         reversible: {type: boolean, description: Whether the writes can return to the previous version.}

@@ -51,4 +51,11 @@ public final class Upgrade extends UpmResource<UpgradeSpec, UpgradeProgressStatu
   public String copyName() {
     return getMetadata().getName() + (rehearses() ? "" : "-next");
   }
+
+  /** Whether what the current spec asks for was tried, and has failed. */
+  public boolean hasFailedAttempt() {
+    return getStatus() != null
+        && getStatus().refusal() != null
+        && getStatus().refusal().generation() == getMetadata().getGeneration();
+  }
 }

@@ -51,7 +51,7 @@ public record UpgradeProgressStatus(
         @Nullable String pausedAt,
     @JsonPropertyDescription("Length of the last pause of the writes.") @Nullable Long pauseMillis,
     @JsonPropertyDescription(
-            "Why the last attempt to move the writes has failed. UPM repeats it each minute.")
+            "Why the last attempt to move the writes has failed. To repeat it, raise spec.attempt.")
         @Nullable RefusalStatus refusal,
     @JsonPropertyDescription("Why the upgrade has failed.") @Nullable String failure,
     @JsonPropertyDescription(

@@ -33,6 +33,8 @@ public record UpgradeSpec(
             "Rehearse upgrades only a copy. Prepare builds the new version beside the old one, and keeps it current."
                 + " Cutover moves the writes to it, and Prepare moves them back. Finish upgrades the set itself.")
         Stage stage,
+    @JsonPropertyDescription("Raise it to repeat a move of the writes that has failed.")
+        @Nullable Integer attempt,
     @JsonPropertyDescription("Keeps the copy of a rehearsal until the Upgrade is deleted.")
         @Nullable Boolean keep,
     @Size(max = 16)

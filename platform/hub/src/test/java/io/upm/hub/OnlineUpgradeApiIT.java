@@ -109,7 +109,7 @@ class OnlineUpgradeApiIT extends WithFreshRecording {
     }
 
     @Test
-    void aFailedCutoverIsReportedAndCanBeTakenBack() {
+    void aFailedCutoverIsReportedAndCanBeRepeated() {
       run("start-upgrade", TO_18).ok();
       reportReached(FOLLOWS);
       Answer cutover = run("cut-over");
@@ -117,11 +117,12 @@ class OnlineUpgradeApiIT extends WithFreshRecording {
       report(
           "'refusal':{'message':'The apply has failed: key (email)=(ada)','time':'2027-01-01T00:00:00Z','generation':2}");
 
-      assertThat(awaitOutcome(cutover, "failed")).contains("ada", "tries again");
+      assertThat(awaitOutcome(cutover, "failed")).contains("ada");
       assertThat(online().path("problem").asText()).contains("ada");
       assertThat(viewer.get(ORDERS_SET + "/upgrades").text()).doesNotContain("(ada)");
-      run("roll-back").ok();
-      assertHas(online(), "{'stage':'Prepare'}");
+      assertHas(online(), "{'nextSteps':['cut-over','cancel-upgrade']}");
+      run("cut-over").ok();
+      assertHas(stored(UPGRADE), "{'spec':{'stage':'Cutover','attempt':2}}");
       awaitOutcome(run("cancel-upgrade"), "succeeded");
       assertThat(exists(UPGRADE)).isFalse();
     }
@@ -210,10 +211,10 @@ class OnlineUpgradeApiIT extends WithFreshRecording {
       report("'refusal':{'message':'It lags.','time':'2027-01-01T00:00:00Z','generation':2}");
       awaitState(cutover, "failed");
 
-      long rollback = approve(run("roll-back"));
-      eventually(() -> assertHas(online(), "{'stage':'Prepare'}"));
+      long second = approve(run("cut-over"));
+      eventually(() -> assertHas(stored(UPGRADE), "{'spec':{'attempt':2}}"));
       reportReached("'refusal':null");
-      awaitState(rollback, "done");
+      awaitState(second, "done");
     }
 
     @Test

@@ -71,12 +71,12 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
       return steps.enter(Phase.DETACHING);
     }
     updateCopy();
-    boolean wantsMove = !desiredWriter().equals(writer());
+    boolean wantsMove = !desiredWriter().equals(writer()) && isMoveDue();
     boolean isFollowing =
         status().replication() != null && status().replication().state() == State.FOLLOWING;
     Optional<UpgradeSide> unsettled =
         Stream.of(original, copy).filter(side -> !side.isSettled()).findFirst();
-    if (wantsMove && isFollowing && unsettled.isEmpty() && isMoveDue()) {
+    if (wantsMove && isFollowing && unsettled.isEmpty()) {
       return steps.enter(Phase.PREPARING_MOVE);
     }
     String detail =
@@ -149,11 +149,17 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
                     time));
   }
 
+  /**
+   * Nobody expects a pause after a failure was reported. Only the last move of a finish or of a
+   * cancellation is repeated, because the Upgrade can't end without it.
+   */
   private boolean isMoveDue() {
     RefusalStatus last = status().refusal();
-    return last == null
-        || last.generation() != steps.upgrade.getMetadata().getGeneration()
-        || !Instant.parse(last.time()).plus(RETRY_INTERVAL).isAfter(steps.observed.now());
+    if (last == null || !steps.upgrade.hasFailedAttempt()) {
+      return true;
+    }
+    return (isConverted() || steps.upgrade.isMarkedForDeletion())
+        && !Instant.parse(last.time()).plus(RETRY_INTERVAL).isAfter(steps.observed.now());
   }
 
   private UpgradeProgressStatus prepareMove() {

@@ -37,7 +37,11 @@ class DecideUpgradeStepTest {
         faulty.delete();
       }
 
-      UpgradeProgressStatus end = faulty.runUntil(faulty.upgrade::ended);
+      while (!faulty.upgrade.ended()) {
+        faulty.runUntil(() -> faulty.upgrade.ended() || (finishes && faulty.upgrade.hasFailedAttempt()));
+        faulty.request("Finish");
+      }
+      UpgradeProgressStatus end = faulty.status();
       IntStream.range(0, 20).forEach(_ -> faulty.step());
 
       assertThat(end.phase())
@@ -69,19 +73,20 @@ class DecideUpgradeStepTest {
   }
 
   @Test
-  void aRefusedMoveIsRepeatedOnlyAfterAMinute() {
+  void aRefusedMoveIsRepeatedOnlyOnRequest() {
     world.runUntilReady();
     world.refusals.put(Action.HAND_OVER, "A transaction is prepared.");
     world.request("Cutover");
 
     world.runUntil(
         () -> world.status().refusal() != null && world.status().phase() == Phase.FOLLOWING);
-    IntStream.range(0, 15).forEach(_ -> world.step());
+    IntStream.range(0, 200).forEach(_ -> world.step());
 
     assertThat(world.status().message())
         .contains("orders takes the writes", "A transaction is prepared.");
     assertThat(world.actions).containsOnlyOnce(Action.HAND_OVER.id() + " on orders-next-0");
     world.refusals.clear();
+    world.request("Cutover");
     assertThat(world.runUntilReady().refusal()).isNull();
   }
 

@@ -1,5 +1,8 @@
 package io.upm.acceptance.node.support;
 
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Upgrade;
 import static io.upm.acceptance.node.support.UpgradedSet.COPY;
 import static io.upm.acceptance.node.support.UpgradedSet.NAME;
 import static io.upm.acceptance.node.support.UpgradedSet.VERSION;
@@ -40,9 +43,7 @@ public abstract class OnlineUpgradeKillScenario {
               phase,
               victim.equals(RUNTIME) ? RUNTIME : victim.equals("the writer") ? writer : other,
               toCopy ? "Cutover" : "Prepare");
-          orders.cluster.await(
-              "the writes move to " + other,
-              () -> orders.status().filter(status -> status.writer().equals(other)).isPresent());
+          repeatUntilMoved(orders, other);
           orders.awaitFollowing();
           orders.awaitWrites();
           toCopy = !toCopy;
@@ -56,6 +57,24 @@ public abstract class OnlineUpgradeKillScenario {
       assertThat(orders.sql("shop", "SHOW server_version").getFirst()).startsWith("17");
       orders.assertNothingIsLeft();
     }
+  }
+
+  /** A kill may end the move, which the runtime then doesn't repeat by itself. */
+  private static void repeatUntilMoved(UpgradedSet orders, String writer) {
+    orders.cluster.await(
+        "the writes move to " + writer,
+        () -> {
+          Upgrade upgrade = orders.resource().require();
+          if (upgrade.hasFailedAttempt()) {
+            System.out.println("The move has failed: " + upgrade.getStatus().refusal().message());
+            orders
+                .resource()
+                .patch(
+                    PatchContext.of(PatchType.JSON_MERGE),
+                    "{\"spec\": {\"attempt\": %d}}".formatted(upgrade.getMetadata().getGeneration()));
+          }
+          return upgrade.getStatus().writer().equals(writer);
+        });
   }
 
   /** Applies a stage, and returns once the victim has been killed in that phase. */

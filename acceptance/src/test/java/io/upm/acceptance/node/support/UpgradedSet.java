@@ -1,5 +1,6 @@
 package io.upm.acceptance.node.support;
 
+import io.fabric8.kubernetes.client.dsl.Resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.api.Upgrade;
@@ -103,15 +104,12 @@ final class UpgradedSet implements AutoCloseable {
     return result;
   }
 
+  Resource<Upgrade> resource() {
+    return cluster.client.resources(Upgrade.class).inNamespace(cluster.namespace).withName(NAME);
+  }
+
   Optional<UpgradeProgressStatus> status() {
-    return Optional.ofNullable(
-            cluster
-                .client
-                .resources(Upgrade.class)
-                .inNamespace(cluster.namespace)
-                .withName(NAME)
-                .get())
-        .map(Upgrade::getStatus);
+    return Optional.ofNullable(resource().get()).map(Upgrade::getStatus);
   }
 
   void awaitFollowing() {

@@ -1,5 +1,6 @@
 package io.upm.operations.planner;
 
+import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -158,7 +159,7 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
         status.phase().compareTo(Phase.FOLLOWING) < 0
             || (status.replication() != null
                 && status.replication().state() != ReplicationStatus.State.FOLLOWING);
-    if (moves && cannotFollow && upgrade.getSpec().stage() != stage) {
+    if (moves && cannotFollow && (upgrade.getSpec().stage() != stage || upgrade.hasFailedAttempt())) {
       throw refused("The writes can't move yet. " + status.message());
     }
     return upgrade;
@@ -169,7 +170,7 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
    */
   public OperationPlan finish() {
     Upgrade upgrade = requireRunning();
-    if (upgrade.getSpec().stage() == Stage.PREPARE) {
+    if (upgrade.getSpec().stage() != Stage.FINISH && upgrade.getStatus().writer().equals(name())) {
       throw refused(
           "%s still takes the writes with its previous version. Cut over first, or cancel the upgrade."
               .formatted(name()));
@@ -210,11 +211,15 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
         "Writes pause for some seconds, and return to the previous version, which has all of them.");
   }
 
-  /** Plans a change of the stage, also to take back one that has failed. */
+  /** Plans a change of the stage, or the repetition of one that has failed. */
   public static OperationPlan stage(Upgrade upgrade, Stage stage) {
     ObjectNode patch = JsonNodeFactory.instance.objectNode();
     patch.putObject("metadata").put("uid", upgrade.getMetadata().getUid());
-    patch.putObject("spec").set("stage", new JsonMapper().valueToTree(stage));
+    ObjectNode spec = patch.putObject("spec");
+    spec.set("stage", new JsonMapper().valueToTree(stage));
+    if (upgrade.hasFailedAttempt()) {
+      spec.put("attempt", Objects.requireNonNullElse(upgrade.getSpec().attempt(), 1) + 1);
+    }
     return new OperationPlan().write(ObjectWrite.merge(upgrade, patch));
   }
 
@@ -244,6 +249,7 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
             goal.version(),
             goal.image().orElse(null),
             stage,
+            /* attempt= */ null,
             keep ? true : null,
             goal.parameters()));
     return plan.write(ObjectWrite.create(Upgrade.class, upgrade));

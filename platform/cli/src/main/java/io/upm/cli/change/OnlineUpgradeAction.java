@@ -1,5 +1,6 @@
 package io.upm.cli.change;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.upm.api.ConditionTypes;
@@ -129,7 +130,7 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   void cutOver() throws InterruptedException {
-    move(planner().cutOver(), Stage.PREPARE)
+    move(planner().cutOver(), Upgrade::copyName)
         .ifPresent(_ ->
             change.print(
                 "To return, run: %s%nTo end the way back, run: %s"
@@ -137,24 +138,20 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   void rollBack() throws InterruptedException {
-    move(planner().rollBack(), Stage.CUTOVER)
+    move(planner().rollBack(), _ -> name)
         .ifPresent(_ ->
             change.print(
                 "To try again, run: %s%nTo delete the new version, run: %s"
                     .formatted(command("--cutover"), command("--cancel"))));
   }
 
-  /**
-   * @param onFailure the stage to return to, because the runtime would otherwise pause the writes
-   *     again when nobody expects it
-   */
-  private Optional<Upgrade> move(OperationPlan plan, Stage onFailure) throws InterruptedException {
+  private Optional<Upgrade> move(OperationPlan plan, Function<Upgrade, String> nextWriter) throws InterruptedException {
     Upgrade before = planner().requireRunning();
     change.runner().run(plan);
     if (!waits) {
       return Optional.empty();
     }
-    String writer = onFailure == Stage.PREPARE ? before.copyName() : name;
+    String writer = nextWriter.apply(before);
     Upgrade after =
         await(
             before,
@@ -164,7 +161,6 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
                         || one.getStatus().refusal() != null));
     UpgradeProgressStatus status = after.getStatus();
     if (!status.writer().equals(writer)) {
-      change.runner().run(OnlineUpgradePlanner.stage(after, onFailure));
       throw new CliException(
           ExitCodes.FAILURE,
           "%s still takes the writes: %s"
@@ -182,7 +178,7 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
 
   void finish() throws InterruptedException {
     Upgrade upgrade = planner().requireRunning();
-    if (upgrade.getSpec().stage() != Stage.FINISH) {
+    if (upgrade.getSpec().stage() != Stage.FINISH || upgrade.hasFailedAttempt()) {
       OperationPlan plan = planner().finish();
       change.runner().confirm("Finish the upgrade of %s?".formatted(name), plan);
       change.runner().run(plan);
@@ -196,7 +192,6 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
                       || one.getStatus().refusal() != null);
       UpgradeProgressStatus.RefusalStatus refusal = prepared.getStatus().refusal();
       if (refusal != null && prepared.getStatus().phase() != Phase.AWAITING_VERSION) {
-        change.runner().run(OnlineUpgradePlanner.stage(prepared, Stage.CUTOVER));
         throw new CliException(ExitCodes.FAILURE, refusal.message());
       }
       change.runner().run(planner().upgradeSet());

@@ -32,9 +32,6 @@ import java.util.stream.Stream;
  * upgrade in place, so that no approval rule covers that one without them.
  */
 record OnlineUpgradeOperations(RequestedSet set) {
-  private static final String REPEATED =
-      "If this fails, UPM tries again each minute until you take the step back.";
-
   List<SetOperation> all() {
     Set<Kind> capabilities =
         set.engine().map(engine -> new EngineCapabilities(engine).of(set.spec())).orElse(Set.of());
@@ -192,7 +189,6 @@ record OnlineUpgradeOperations(RequestedSet set) {
                   .in(set.project()));
       case CUT_OVER ->
           change
-              .warn(REPEATED)
               .describe(
                   "Move the writes of %s to version %s.".formatted(name, version),
                   command("--cutover"));
@@ -215,7 +211,6 @@ record OnlineUpgradeOperations(RequestedSet set) {
               "Postpone the finish of the upgrade of %s.".formatted(name), command("--cutover"));
       case ROLL_BACK ->
           change
-              .warn(REPEATED)
               .describe(
                   "Return the writes of %s to version %s.".formatted(name, set.spec().version()),
                   command("--rollback"));

@@ -63,13 +63,15 @@ enum OnlineUpgradeStep {
       return false;
     }
     Stage stage = upgrade.getSpec().stage();
+    boolean hasFailed = upgrade.hasFailedAttempt();
+    boolean copyWrites = status.writer().equals(upgrade.copyName());
     return switch (this) {
       case APPLY_PARAMETERS -> !status.requiredParameters().isEmpty() && !isRollingOut(set);
-      case CUT_OVER -> stage == Stage.PREPARE;
-      case FINISH -> stage == Stage.CUTOVER && status.writer().equals(upgrade.copyName());
+      case CUT_OVER -> hasFailed ? !copyWrites : stage == Stage.PREPARE;
+      case FINISH -> copyWrites && (hasFailed || stage == Stage.CUTOVER);
       case SET_VERSION -> stage == Stage.FINISH && status.phase() == Phase.AWAITING_VERSION;
-      case POSTPONE_FINISH -> stage == Stage.FINISH;
-      case ROLL_BACK -> stage != Stage.PREPARE;
+      case POSTPONE_FINISH -> stage == Stage.FINISH && !hasFailed;
+      case ROLL_BACK -> hasFailed ? copyWrites : stage != Stage.PREPARE;
       case CANCEL, CANCEL_REHEARSAL -> true;
     };
   }

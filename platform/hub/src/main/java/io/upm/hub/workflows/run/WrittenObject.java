@@ -226,7 +226,7 @@ public record WrittenObject(
     return status.has("refusal")
         ? report(
             State.FAILED,
-            "tries again each minute until you take this step back, which has failed",
+            "has not reached its stage",
             status.at("/refusal/message").asText())
         : report(State.WAITING, "is running", message);
   }
