@@ -18,6 +18,11 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'UnitSet ' + oldObject.metadata.name + ' has deletion protection. Set its spec.deletionProtection to false first.'
+    - expression: "!oldObject.metadata.?annotations[?'upm.io/writes-moved-to'].hasValue() || has(namespaceObject.metadata.deletionTimestamp)"
+      reason: Forbidden
+      messageExpression: >-
+        'UnitSet ' + oldObject.metadata.name + ' is in an online upgrade, and its clients still use its Services and Secrets. First run: upm upgrade '
+        + oldObject.metadata.name + ' -n ' + oldObject.metadata.namespace + ' --finish'
     # The garbage collector would delete the Pods at once, whatever finalizers the set has.
     - expression: "!oldObject.?spec.?finalBackup.orValue(false) || request.?options.?propagationPolicy.orValue('') != 'Foreground'"
       reason: Forbidden

@@ -398,6 +398,12 @@ public final class Names {
    */
   public static final String ANNOTATION_SERVED_BY = "upm.io/served-by";
 
+  /**
+   * On a UnitSet: the copy that takes its writes. The copy needs its Services and Secrets, so the
+   * chart's admission policy refuses its deletion.
+   */
+  public static final String ANNOTATION_WRITES_MOVED_TO = "upm.io/writes-moved-to";
+
   /** On a topology object: its proxies hold their clients, because an Upgrade moves the writes. */
   public static final String ANNOTATION_HOLD_CLIENTS = "upm.io/hold-clients";
 

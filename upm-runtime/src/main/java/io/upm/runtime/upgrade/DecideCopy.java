@@ -1,5 +1,6 @@
 package io.upm.runtime.upgrade;
 
+import io.upm.api.Names;
 import io.upm.api.Backup;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.UpgradeProgressStatus;
@@ -101,6 +102,13 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
 
   private Optional<String> refusal() {
     TemporarySet temporary = steps.observed.temporary();
+    // Velero restores an Upgrade with another UID, and without its status.
+    if (!rehearses() && temporary.set().filter(set -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)).isPresent()) {
+      return Optional.of(
+          ("UnitSet %s is the copy of another Upgrade, and may have later writes than %s, which may be fenced."
+                  + " Restore a backup of the one that took the writes into a new set, which has no fence.")
+              .formatted(steps.upgrade.copyName(), original.name()));
+    }
     if (temporary.set().isPresent() || !temporary.hasNoData()) {
       return Optional.of(
           "The copy needs the name %s, but a UnitSet or its volumes have it. Delete them."

@@ -1,5 +1,7 @@
 package io.upm.runtime.upgrade;
 
+import java.util.Set;
+import io.upm.api.StandbyReasons;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
 import io.upm.api.UnitSet;
@@ -35,9 +37,11 @@ final class OnlineRules {
           "With spec.updateStrategy, some units would keep the previous version at the finish.");
     }
     if (set.getStatus() != null
-        && Conditions.find(set.getStatus().conditions(), ConditionTypes.STANDBY).isPresent()) {
+        && Conditions.find(set.getStatus().conditions(), ConditionTypes.STANDBY)
+            .filter(standby -> !Set.of(StandbyReasons.DETACHED, StandbyReasons.RECORD_REFUSED).contains(standby.getReason()))
+            .isPresent()) {
       found.add(
-          "The set has a standby in another cluster, which could not follow the new version.");
+          "The set has or had a standby in another cluster, which could not follow the new version.");
     }
     return found;
   }

@@ -1,5 +1,10 @@
 package io.upm.runtime.upgrade;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.Map;
+import io.upm.runtime.kube.MetadataPatch;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -144,9 +149,21 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
     observed
         .original()
         .filter(_ -> !observed.upgrade().rehearses())
-        .ifPresent(side ->
-            topologies.routeClients(
-                side.spec().type(), side.set().getMetadata().getNamespace(), side.name(), route));
+        .ifPresent(side -> {
+          topologies.routeClients(
+              side.spec().type(), side.set().getMetadata().getNamespace(), side.name(), route);
+          if (route.filter(ClientRoute::holds).isEmpty()) {
+            annotateWriter(side, route.map(ClientRoute::servedBy).filter(name -> !name.equals(side.name())).orElse(null));
+          }
+        });
+  }
+
+  private void annotateWriter(UpgradeSide original, @Nullable String copy) {
+    String key = Names.ANNOTATION_WRITES_MOVED_TO;
+    if (!Objects.equals(original.set().getMetadata().getAnnotations().get(key), copy)) {
+      MetadataPatch.merge(
+          client, original.set(), Map.of("annotations", JsonNodeFactory.instance.objectNode().put(key, copy)));
+    }
   }
 
   private static Duration pollInterval(

@@ -129,6 +129,19 @@ class DecideUpgradeStepTest {
   }
 
   @Test
+  void nobodyIsAskedToDeleteTheCopyOfAnEarlierUpgrade() {
+    world.request("Cutover");
+    world.runUntilReady();
+    world.upgrade.getMetadata().setUid("fedcba98-7654-3210");
+    world.upgrade.setStatus(null);
+
+    assertThat(world.runUntil(world.upgrade::ended).failure())
+        .contains("may have later writes")
+        .doesNotContain("Delete");
+    assertThat(world.sets).containsKey("orders-next");
+  }
+
+  @Test
   void theWriterIsKeptIfTheOriginalIsDeleted() {
     world.request("Cutover");
     world.runUntilReady();

@@ -50,6 +50,8 @@ public abstract class OnlineUpgradeScenario {
       orders.awaitFollowing();
       assertThat(orders.status().orElseThrow().reversible()).isTrue();
 
+      assertThatThrownBy(() -> orders.cluster.delete("UnitSet", NAME))
+          .hasMessageContaining("is in an online upgrade");
       orders.move("--rollback");
       assertThat(version(orders)).startsWith("15");
       assertThat(orders.sql("shop", "SELECT id FROM scratch")).containsExactly("7");

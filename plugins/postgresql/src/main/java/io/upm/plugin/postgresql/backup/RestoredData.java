@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -166,7 +167,16 @@ record RestoredData(
             .toList();
     // The first removal takes the fence from all databases.
     for (String database : databases) {
-      runSingleUser(data, database, List.of(UpgradeTraces.SKIP_SEQUENCE_VALUES), context);
+      String findGap =
+          "COPY (%s) TO %s"
+              .formatted(UpgradeTraces.findUnfinishedCopy(database), Quoted.literal(upgraded.toString()));
+      runSingleUser(data, database, List.of(findGap, UpgradeTraces.SKIP_SEQUENCE_VALUES), context);
+      if (Files.size(upgraded) > 0) {
+        throw PluginException.user(
+            ("Database %s lacks rows at this point, because an online upgrade was copying them again."
+                    + " Restore another time, or restore from the set that took the writes.")
+                .formatted(database));
+      }
     }
     for (String database : databases) {
       runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(database), context);

@@ -86,6 +86,11 @@ public final class UpgradeTraces {
 
   private UpgradeTraces() {}
 
+  /** Selects a row while a database's rows are copied again. Its constraints are saved that long. */
+  public static String findUnfinishedCopy(String database) {
+    return "SELECT 1 WHERE to_regclass('%s.constraints') IS NOT NULL".formatted(objectName(database));
+  }
+
   /** Returns an expression for a setting of the database {@code d}, which is null without it. */
   public static String setting(String name) {
     return ("(SELECT substr(s, strpos(s, '=') + 1) FROM pg_catalog.pg_db_role_setting, unnest(setconfig) s"
