@@ -105,7 +105,7 @@ final class UpgradeWorld {
             observedGeneration: 1
             primary: %s-0
             readyUnits: %d
-            unitImageSynced: "True"
+            unitImageSynced: Synced
             conditions: [{type: Ready, status: "True"}]
             """
                 .formatted(name, set.getSpec().units()),
