@@ -1,5 +1,6 @@
 package io.upm.plugin.postgresql.backup;
 
+import io.upm.spi.PluginException;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -160,8 +161,24 @@ record RestoredData(
     statements.add(
         DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
-    for (String hex : Files.readAllLines(upgraded)) {
-      String database = new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
+    List<String> databases =
+        Files.readAllLines(upgraded).stream()
+            .map(hex -> new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8))
+            .toList();
+    // The first removal takes the fence from all databases.
+    for (String database : databases) {
+      String findGap =
+          "COPY (%s) TO %s"
+              .formatted(UpgradeTraces.findUnfinishedCopy(database), Quoted.literal(upgraded.toString()));
+      runSingleUser(data, database, List.of(findGap, UpgradeTraces.SKIP_SEQUENCE_VALUES), context);
+      if (Files.size(upgraded) > 0) {
+        throw PluginException.user(
+            ("Database %s lacks rows at this point, because an online upgrade was copying them again."
+                    + " Restore another time, or restore from the set that took the writes.")
+                .formatted(database));
+      }
+    }
+    for (String database : databases) {
       runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(database), context);
     }
     return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
