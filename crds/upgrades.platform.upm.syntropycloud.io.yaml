@@ -50,6 +50,9 @@ spec:
         properties:
           spec:
             properties:
+              attempt:
+                description: Raise it to repeat a move of the writes that has failed.
+                type: integer
               image:
                 description: "The future spec.image, if that changes."
                 maxLength: 512
@@ -181,7 +184,7 @@ spec:
                 description: The plugin's record of that position.
                 type: string
               refusal:
-                description: Why the last attempt to move the writes has failed. UPM repeats it each minute.
+                description: "Why the last attempt to move the writes has failed. To repeat it, raise spec.attempt."
                 properties:
                   generation:
                     description: Generation of the spec that has asked for it.

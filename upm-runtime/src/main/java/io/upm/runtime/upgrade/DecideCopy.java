@@ -1,8 +1,8 @@
 package io.upm.runtime.upgrade;
 
-import io.upm.api.Names;
 import io.upm.api.Backup;
 import io.upm.api.GrpcCallStatus;
+import io.upm.api.Names;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeStatus;
@@ -103,7 +103,11 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   private Optional<String> refusal() {
     TemporarySet temporary = steps.observed.temporary();
     // Velero restores an Upgrade with another UID, and without its status.
-    if (!rehearses() && temporary.set().filter(set -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)).isPresent()) {
+    if (!rehearses()
+        && temporary
+            .set()
+            .filter(set -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE))
+            .isPresent()) {
       return Optional.of(
           ("UnitSet %s is the copy of another Upgrade, and may have later writes than %s, which may be fenced."
                   + " Restore a backup of the one that took the writes into a new set, which has no fence.")

@@ -1,14 +1,14 @@
 package io.upm.runtime.upgrade;
 
-import java.util.Set;
-import io.upm.api.StandbyReasons;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.StandbyReasons;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.api.UpdateStrategySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Finds the fields of a UnitSet that an online upgrade can't honour. Has no side effects. */
 final class OnlineRules {
@@ -38,7 +38,9 @@ final class OnlineRules {
     }
     if (set.getStatus() != null
         && Conditions.find(set.getStatus().conditions(), ConditionTypes.STANDBY)
-            .filter(standby -> !Set.of(StandbyReasons.DETACHED, StandbyReasons.RECORD_REFUSED).contains(standby.getReason()))
+            .filter(standby ->
+                !Set.of(StandbyReasons.DETACHED, StandbyReasons.RECORD_REFUSED)
+                    .contains(standby.getReason()))
             .isPresent()) {
       found.add(
           "The set has or had a standby in another cluster, which could not follow the new version.");

@@ -1,10 +1,6 @@
 package io.upm.runtime.upgrade;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.Map;
-import io.upm.runtime.kube.MetadataPatch;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -18,6 +14,7 @@ import io.upm.operations.planner.NamespaceReader;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ErrorBarrier;
+import io.upm.runtime.kube.MetadataPatch;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.steps.Finalizers;
@@ -27,8 +24,11 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.upgrade.DecideUpgradeStep.UpgradeDecision;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -153,7 +153,12 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
           topologies.routeClients(
               side.spec().type(), side.set().getMetadata().getNamespace(), side.name(), route);
           if (route.filter(ClientRoute::holds).isEmpty()) {
-            annotateWriter(side, route.map(ClientRoute::servedBy).filter(name -> !name.equals(side.name())).orElse(null));
+            annotateWriter(
+                side,
+                route
+                    .map(ClientRoute::servedBy)
+                    .filter(name -> !name.equals(side.name()))
+                    .orElse(null));
           }
         });
   }
@@ -162,7 +167,9 @@ public final class UpgradeReconciler implements Reconciler<Upgrade> {
     String key = Names.ANNOTATION_WRITES_MOVED_TO;
     if (!Objects.equals(original.set().getMetadata().getAnnotations().get(key), copy)) {
       MetadataPatch.merge(
-          client, original.set(), Map.of("annotations", JsonNodeFactory.instance.objectNode().put(key, copy)));
+          client,
+          original.set(),
+          Map.of("annotations", JsonNodeFactory.instance.objectNode().put(key, copy)));
     }
   }
 

@@ -38,7 +38,8 @@ class DecideUpgradeStepTest {
       }
 
       while (!faulty.upgrade.ended()) {
-        faulty.runUntil(() -> faulty.upgrade.ended() || (finishes && faulty.upgrade.hasFailedAttempt()));
+        faulty.runUntil(
+            () -> faulty.upgrade.ended() || (finishes && faulty.upgrade.hasFailedAttempt()));
         faulty.request("Finish");
       }
       UpgradeProgressStatus end = faulty.status();

@@ -1,13 +1,13 @@
 package io.upm.acceptance.node.common;
 
-import java.time.Duration;
-import java.nio.file.Path;
-import io.upm.acceptance.node.support.Programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
+import io.upm.acceptance.node.support.Programs;
 import io.upm.acceptance.node.support.Tool;
 import io.upm.testkit.DataSafety;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +72,12 @@ class FleetPatchIT {
         Programs.run(
             Path.of("..").toAbsolutePath(),
             Duration.ofMinutes(5),
-            List.of(Path.of("../images/build").toAbsolutePath().toString(), "redis-8", "--load", "--as", name));
+            List.of(
+                Path.of("../images/build").toAbsolutePath().toString(),
+                "redis-8",
+                "--load",
+                "--as",
+                name));
     assertThat(result.code()).as(result.output()).isZero();
   }
 

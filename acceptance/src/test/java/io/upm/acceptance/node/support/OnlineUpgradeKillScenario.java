@@ -1,8 +1,5 @@
 package io.upm.acceptance.node.support;
 
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.upm.api.Upgrade;
 import static io.upm.acceptance.node.support.UpgradedSet.COPY;
 import static io.upm.acceptance.node.support.UpgradedSet.NAME;
 import static io.upm.acceptance.node.support.UpgradedSet.VERSION;
@@ -10,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.upm.api.Upgrade;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -71,7 +71,8 @@ public abstract class OnlineUpgradeKillScenario {
                 .resource()
                 .patch(
                     PatchContext.of(PatchType.JSON_MERGE),
-                    "{\"spec\": {\"attempt\": %d}}".formatted(upgrade.getMetadata().getGeneration()));
+                    "{\"spec\": {\"attempt\": %d}}"
+                        .formatted(upgrade.getMetadata().getGeneration()));
           }
           return upgrade.getStatus().writer().equals(writer);
         });

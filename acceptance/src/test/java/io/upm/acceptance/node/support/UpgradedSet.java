@@ -1,8 +1,8 @@
 package io.upm.acceptance.node.support;
 
-import io.fabric8.kubernetes.client.dsl.Resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import java.io.IOException;

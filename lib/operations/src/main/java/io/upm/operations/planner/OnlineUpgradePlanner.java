@@ -1,6 +1,5 @@
 package io.upm.operations.planner;
 
-import java.util.Objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -27,6 +26,7 @@ import io.upm.spi.engine.EngineVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -159,7 +159,9 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
         status.phase().compareTo(Phase.FOLLOWING) < 0
             || (status.replication() != null
                 && status.replication().state() != ReplicationStatus.State.FOLLOWING);
-    if (moves && cannotFollow && (upgrade.getSpec().stage() != stage || upgrade.hasFailedAttempt())) {
+    if (moves
+        && cannotFollow
+        && (upgrade.getSpec().stage() != stage || upgrade.hasFailedAttempt())) {
       throw refused("The writes can't move yet. " + status.message());
     }
     return upgrade;

@@ -1,6 +1,5 @@
 package io.upm.cli.change;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.upm.api.ConditionTypes;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -145,7 +145,8 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
                     .formatted(command("--cutover"), command("--cancel"))));
   }
 
-  private Optional<Upgrade> move(OperationPlan plan, Function<Upgrade, String> nextWriter) throws InterruptedException {
+  private Optional<Upgrade> move(OperationPlan plan, Function<Upgrade, String> nextWriter)
+      throws InterruptedException {
     Upgrade before = planner().requireRunning();
     change.runner().run(plan);
     if (!waits) {

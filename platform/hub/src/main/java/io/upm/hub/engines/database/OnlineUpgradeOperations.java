@@ -188,10 +188,9 @@ record OnlineUpgradeOperations(RequestedSet set) {
               command(new Goal(version, Optional.ofNullable(upgrade.getSpec().image()), Map.of()))
                   .in(set.project()));
       case CUT_OVER ->
-          change
-              .describe(
-                  "Move the writes of %s to version %s.".formatted(name, version),
-                  command("--cutover"));
+          change.describe(
+              "Move the writes of %s to version %s.".formatted(name, version),
+              command("--cutover"));
       case FINISH ->
           change
               .warn(
@@ -210,10 +209,9 @@ record OnlineUpgradeOperations(RequestedSet set) {
           change.describe(
               "Postpone the finish of the upgrade of %s.".formatted(name), command("--cutover"));
       case ROLL_BACK ->
-          change
-              .describe(
-                  "Return the writes of %s to version %s.".formatted(name, set.spec().version()),
-                  command("--rollback"));
+          change.describe(
+              "Return the writes of %s to version %s.".formatted(name, set.spec().version()),
+              command("--rollback"));
       case CANCEL ->
           change
               .confirmWith(name)

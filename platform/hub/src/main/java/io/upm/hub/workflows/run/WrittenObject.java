@@ -224,10 +224,7 @@ public record WrittenObject(
       return Progress.DONE;
     }
     return status.has("refusal")
-        ? report(
-            State.FAILED,
-            "has not reached its stage",
-            status.at("/refusal/message").asText())
+        ? report(State.FAILED, "has not reached its stage", status.at("/refusal/message").asText())
         : report(State.WAITING, "is running", message);
   }
 

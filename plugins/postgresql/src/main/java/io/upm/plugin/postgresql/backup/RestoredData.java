@@ -1,6 +1,5 @@
 package io.upm.plugin.postgresql.backup;
 
-import io.upm.spi.PluginException;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.postgresql.PostgresEngine;
@@ -18,6 +17,7 @@ import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.SettingsFile;
 import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
+import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
@@ -169,7 +169,8 @@ record RestoredData(
     for (String database : databases) {
       String findGap =
           "COPY (%s) TO %s"
-              .formatted(UpgradeTraces.findUnfinishedCopy(database), Quoted.literal(upgraded.toString()));
+              .formatted(
+                  UpgradeTraces.findUnfinishedCopy(database), Quoted.literal(upgraded.toString()));
       runSingleUser(data, database, List.of(findGap, UpgradeTraces.SKIP_SEQUENCE_VALUES), context);
       if (Files.size(upgraded) > 0) {
         throw PluginException.user(

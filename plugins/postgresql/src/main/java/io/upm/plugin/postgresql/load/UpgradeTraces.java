@@ -86,9 +86,12 @@ public final class UpgradeTraces {
 
   private UpgradeTraces() {}
 
-  /** Selects a row while a database's rows are copied again. Its constraints are saved that long. */
+  /**
+   * Selects a row while a database's rows are copied again. Its constraints are saved that long.
+   */
   public static String findUnfinishedCopy(String database) {
-    return "SELECT 1 WHERE to_regclass('%s.constraints') IS NOT NULL".formatted(objectName(database));
+    return "SELECT 1 WHERE to_regclass('%s.constraints') IS NOT NULL"
+        .formatted(objectName(database));
   }
 
   /** Returns an expression for a setting of the database {@code d}, which is null without it. */
