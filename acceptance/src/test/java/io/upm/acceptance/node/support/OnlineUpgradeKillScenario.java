@@ -34,7 +34,7 @@ public abstract class OnlineUpgradeKillScenario {
       orders.startClients();
 
       boolean toCopy = true;
-      for (String victim : List.of(RUNTIME, "the writer", "the fenced set")) {
+      for (String victim : List.of("the writer", "the fenced set", RUNTIME)) {
         for (String phase : List.of("PreparingMove", "Fencing", "Opening")) {
           String writer = toCopy ? NAME : COPY;
           String other = toCopy ? COPY : NAME;

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Properties;
@@ -29,7 +30,8 @@ final class SerialWriter implements AutoCloseable {
   private volatile boolean isClosed;
   private long lastWriteNanos = System.nanoTime();
 
-  SerialWriter(Supplier<String> host, String user, String password, Duration pauseAfterError) {
+  SerialWriter(
+      String name, Supplier<String> host, String user, String password, Duration pauseAfterError) {
     var login = new Properties();
     login.putAll(
         Map.of(
@@ -46,13 +48,19 @@ final class SerialWriter implements AutoCloseable {
     thread =
         Thread.ofPlatform()
             .start(() -> {
+              String previous = "";
               while (!isClosed) {
                 try (Connection connection =
                     DriverManager.getConnection(
                         "jdbc:postgresql://%s/shop".formatted(host.get()), login)) {
                   write(connection);
                 } catch (SQLException | RuntimeException e) {
-                  errors.add(String.valueOf(e.getMessage()));
+                  String error = String.valueOf(e.getMessage());
+                  if (!error.equals(previous)) {
+                    System.out.printf("%s: %s got: %s%n", Instant.now(), name, error);
+                  }
+                  previous = error;
+                  errors.add(error);
                   LockSupport.parkNanos(pauseAfterError.toNanos());
                 }
               }

@@ -52,11 +52,18 @@ final class UpgradedSet implements AutoCloseable {
     String proxy = set.site.address(NAME + "-proxy-svc") + ":6432";
     String service = set.site.address(NAME + "-readwrite");
     for (String host : List.of(proxy, service)) {
-      writers.add(new SerialWriter(() -> host, "app", PASSWORD, Duration.ofMillis(50)));
+      writers.add(
+          new SerialWriter(
+              "A client of the " + (host.equals(proxy) ? "proxy" : "Service"),
+              () -> host,
+              "app",
+              PASSWORD,
+              Duration.ofMillis(50)));
     }
     for (String pod : List.of(NAME + "-0", NAME + "-1", COPY + "-0", COPY + "-1")) {
       writers.add(
           new SerialWriter(
+              "A client of " + pod,
               () -> cluster.podAddress(pod),
               "postgres",
               set.site.password(),
