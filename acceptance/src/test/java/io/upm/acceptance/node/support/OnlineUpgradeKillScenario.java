@@ -30,7 +30,7 @@ public abstract class OnlineUpgradeKillScenario {
         new UpgradedSet("acceptance-upgrade-kills", directory, "wal_level: logical")) {
       killIn(orders, "Publishing", RUNTIME, "Prepare");
       killIn(orders, "Converting", RUNTIME, "Prepare");
-      orders.awaitFollowing();
+      orders.upgrade("--to", VERSION, "--timeout", "15m").expect(0);
       orders.startClients();
 
       boolean toCopy = true;
