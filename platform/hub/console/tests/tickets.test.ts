@@ -48,6 +48,8 @@ test('a rule turns a change into a ticket, which a second user approves', async 
   const admin = await openAs('admin', '/approvals');
   await button(admin, 'Add rule').click();
   await field(admin, 'Name').fill(rule);
+  await admin.getByRole('textbox', { name: 'Actions' }).fill('unitset.delet');
+  await see(admin.getByRole('status').getByText(/unitset\.delet/));
   await admin.getByRole('textbox', { name: 'Actions' }).fill('backup-store.create');
   await field(admin, 'Group of approvers').fill('administrators');
   await admin.getByRole('checkbox', { name: 'Start only in a maintenance window' }).check();

@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { saveApprovalRule, type ApprovalRule, type TimeWindow } from '../api';
+import { Alert } from '../shared/Alert';
 import { CheckField, SelectField, TextField } from '../shared/Field';
 import { optional } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
@@ -173,7 +174,13 @@ export function RuleDialog({ rule, taken, onClose }: { rule?: ApprovalRule; take
         <WindowField {...bind('window')} label={t('rules.window')} help={t('rules.windowHelp')} />
         <CheckField {...bind('allowEmergency')} label={t('rules.allowEmergency')} help={t('approval.emergencyHelp')} />
       </fieldset>
-      <div role="status">{preview.data && <Matches matches={preview.data.matches} />}</div>
+      <div role="status">
+        {preview.error ? (
+          <Alert variant="warning" isInline isPlain component="p" title={preview.error.message} />
+        ) : (
+          preview.data && <Matches matches={preview.data.matches} />
+        )}
+      </div>
       <ApplyCommand kind="rules" file={{ name, ...toSpec(values) }} />
     </FormDialog>
   );

@@ -2,6 +2,7 @@ import { Breadcrumb, BreadcrumbItem, Title } from '@patternfly/react-core';
 import { useEffect, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'react-router';
+import { Message } from './Message';
 
 export function usePageTitle(title: string) {
   useEffect(() => {
@@ -40,14 +41,16 @@ export function PageHeader({ title, documentTitle, breadcrumb, status, descripti
               )}
             />
           ))}
-          <BreadcrumbItem isActive>{breadcrumb ?? title}</BreadcrumbItem>
+          <BreadcrumbItem isActive>
+            <Message text={breadcrumb ?? title} />
+          </BreadcrumbItem>
         </Breadcrumb>
       )}
       <div className="upm-row upm-spread">
         <div>
           <div className="upm-row">
             <Title headingLevel="h1" size="2xl" className="upm-break">
-              {title}
+              <Message text={title} />
             </Title>
             {status}
           </div>

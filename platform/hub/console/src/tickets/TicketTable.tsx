@@ -14,7 +14,7 @@ export function TicketTable({ rows }: { rows: TicketSummary[] }) {
   const title = ({ number, title, state, message }: TicketSummary) => (
     <div className="upm-break upm-wide-cell">
       <Link to={ticketPath(number)}>
-        #{number} {title}
+        #{number} <Message text={title} />
       </Link>
       {state !== 'done' && (
         <div className="upm-subtle upm-small">

@@ -173,7 +173,8 @@ abstract class NameApiCases extends WithTickets {
             .problem(Reason.CONFIRMATION_REQUIRED));
     assertThat(
             owner.patch(SHOP + "/backup-stores/s3", json("{'region':'eu-west-1'}")).ok().toString())
-        .doesNotContain("new place");
+        .doesNotContain("new place")
+        .contains("interruptsClients", "The Pods of orders are replaced");
   }
 
   private JsonNode grant(String kind, String subject, String query) {

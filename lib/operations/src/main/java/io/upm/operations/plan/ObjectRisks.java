@@ -177,7 +177,7 @@ public final class ObjectRisks {
           add(
               deletes
                   ? List.of("Cutover", "Finish").contains(before.path("stage").asText())
-                  : changes("/stage"),
+                  : changes("/stage", "/attempt"),
               INTERRUPTS_CLIENTS,
               "may pause the writes, and disconnect the clients");
       case "Plugin", "Project", "GrpcCall", "DatabaseUser" -> {}

@@ -69,7 +69,7 @@ public final class DatabaseFeatures implements AutoCloseable {
     new BackupRoutes(sets).addTo(routes);
     new AccidentRoutes(sets).addTo(routes);
     new RecoveryRoutes(sets, buckets).addTo(routes);
-    new BackupStoreRoutes(sets.fleet(), buckets).addTo(routes);
+    new BackupStoreRoutes(sets.fleet(), sets.engines(), buckets).addTo(routes);
     routes.post(
         ClusterRoutes.PROJECT + "/restores",
         call -> new RestoreRequest(sets.fleet().of(call), sets.engines(), buckets, call).plan());

@@ -32,6 +32,7 @@ public final class PlannedChange {
   private String command = "";
   private boolean mayLoseData;
   private boolean takesTime;
+  private boolean replacesOtherPods;
   private boolean isOnStandby;
   private Optional<String> confirmation = Optional.empty();
   private Optional<EditedObject> edited = Optional.empty();
@@ -132,6 +133,21 @@ public final class PlannedChange {
   public PlannedChange losesData(String nameToConfirm) {
     mayLoseData = true;
     return confirmWith(nameToConfirm);
+  }
+
+  /** Declares an effect on a set that isn't written, for which there is no forecast. */
+  public PlannedChange replacesPodsOf(String set) {
+    replacesOtherPods = true;
+    risks.add(
+        new Risk(
+            Risk.Kind.INTERRUPTS_CLIENTS,
+            "The Pods of %s are replaced one at a time, and their clients must reconnect."
+                .formatted(set)));
+    return takingTime();
+  }
+
+  public boolean replacesOtherPods() {
+    return replacesOtherPods;
   }
 
   /** The operator has work to do after the writes. */

@@ -132,7 +132,7 @@ record TicketStanding(
   /** Returns why the run would fail, because it acts as the requester. */
   Optional<String> whyRequesterCannotAct() {
     return Optional.of(
-            "The run acts as %s, whose account is disabled or deleted. Enable that account, or request the change again."
+            "The run acts as %s, whose account is disabled or deleted. Request the change again, or enable that account if it is disabled. A new account of that name doesn't count."
                 .formatted(ticket.request().requester().name()))
         .filter(_ -> !requesterIsEnabled);
   }

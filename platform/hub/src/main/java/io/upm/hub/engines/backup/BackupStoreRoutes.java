@@ -7,7 +7,9 @@ import io.upm.api.BackupStore;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.BackupStoreStatus;
 import io.upm.api.Conditions;
+import io.upm.api.EngineSpec;
 import io.upm.api.Names;
+import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
@@ -16,10 +18,12 @@ import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.ObjectVersion;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EditedObject;
+import io.upm.hub.fleet.EngineCatalog;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
@@ -43,7 +47,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The buckets of a project. */
-public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
+public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, BucketReads buckets) {
   private static final String STORES = ClusterRoutes.PROJECT + "/backup-stores";
   private static final List<String> LOCATION = List.of("bucket", "prefix", "endpoint", "region");
 
@@ -353,13 +357,16 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
             ShellCommand.kubectl("edit", "secret", secret).in(change.project()));
   }
 
-  private static void changeLocation(PlannedChange change, ObjectNode moved) {
+  private void changeLocation(PlannedChange change, ObjectNode moved) {
     ObjectNode patch = HubJson.object().set("spec", moved);
     change
         .write(ClusterWrite.merge(BackupStore.class, change.project(), change.object(), patch))
         .describe(
             "Change the backup store %s.".formatted(change.object()),
             ShellCommand.patch("backupstore", change.object(), patch).in(change.project()));
+    findSetsUsing(change.cluster(), change.project(), change.object())
+        .filter(set -> archivesLogsContinuously(change.cluster(), set))
+        .forEach(set -> change.replacesPodsOf(set.getMetadata().getName()));
     List<String> users = setsUsing(change.cluster(), change.project(), change.object());
     if (!users.isEmpty() && Stream.of("bucket", "prefix", "endpoint").anyMatch(moved::has)) {
       change
@@ -387,12 +394,25 @@ public record BackupStoreRoutes(ClusterFleet fleet, BucketReads buckets) {
     return keys;
   }
 
+  /** Such a set has the store's settings in its Pods' environment. */
+  private boolean archivesLogsContinuously(UserCluster cluster, UnitSet set) {
+    SetBackupSpec backup = set.getSpec().backup();
+    return backup != null
+        && backup.archivesLogs()
+        && new RequestedSet(cluster, set, engines)
+            .engine()
+            .map(engine -> engine.modes().stream().anyMatch(EngineSpec.Mode::archivesLogs))
+            .orElse(true);
+  }
+
   private static List<String> setsUsing(UserCluster cluster, String project, String store) {
+    return findSetsUsing(cluster, project, store).map(set -> set.getMetadata().getName()).toList();
+  }
+
+  private static Stream<UnitSet> findSetsUsing(UserCluster cluster, String project, String store) {
     return cluster.list(UnitSet.class, project).stream()
         .filter(
-            set -> set.getSpec().backup() != null && set.getSpec().backup().store().equals(store))
-        .map(set -> set.getMetadata().getName())
-        .toList();
+            set -> set.getSpec().backup() != null && set.getSpec().backup().store().equals(store));
   }
 
   private PlannedChange delete(ApiCall call) {

@@ -244,6 +244,7 @@ final class RunPlanner {
   private static boolean replacesPods(PlannedChange change, ChangePreview.Forecast forecast) {
     return ACTIONS_THAT_END_PODS.contains(change.action())
         || forecast.replacesPods()
+        || change.replacesOtherPods()
         || change.writes().stream()
             .anyMatch(write ->
                 write.verb() == ClusterWrite.Verb.DELETE
