@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -218,6 +219,9 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
               PoolerRouting.from(routes ? Map.of() : nodes.control(node, Map.of()));
           var request =
               new HashMap<>(current.following(spec.postgresReplication(), database).toMap());
+          if (routes) {
+            majorVersionOf(database).ifPresent(one -> request.put(PoolerState.MAJOR_VERSION, one));
+          }
           if (RoutingChange.decide(database, current.writes()) == RoutingChange.DRAIN) {
             request.put(PoolerState.DRAIN_SECONDS, Integer.toString(spec.drainSeconds()));
             database
@@ -232,6 +236,15 @@ final class PgbouncerSync implements TopologyManager<PgbouncerSyncSpec, Pgbounce
           }
           return true;
         });
+  }
+
+  private static Optional<String> majorVersionOf(FollowedTopology database) {
+    String target = ProxyTarget.of(database).orElseThrow().name();
+    return database.report().nodes().stream()
+        .filter(node -> node.name().equals(target))
+        .flatMap(node -> Stream.ofNullable(node.details().get(PoolerState.MAJOR_VERSION)))
+        .map(Object::toString)
+        .findFirst();
   }
 
   private static void installLookupRole(

@@ -1,5 +1,6 @@
 package io.upm.plugin.pgbouncer;
 
+import io.upm.spi.engine.EngineVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -123,6 +124,26 @@ final class PoolerConsole implements AutoCloseable {
             .toList();
     if (!links.isEmpty()) {
       disconnect(client -> links.contains(client.get("ptr")));
+    }
+  }
+
+  /**
+   * From 1.26 on, each pool and each client keep the {@code scram_iterations} that a server has
+   * once reported, and set it on every server. PostgreSQL 15 refuses that, so all statements would
+   * fail for ever. Only KILL discards a pool, and it disconnects the clients.
+   */
+  synchronized void forgetScramIterations() throws IOException {
+    if (EngineVersion.isOlder(version(), "1.26")) {
+      return;
+    }
+    // KILL is refused during a pause, and no held statement may start before it.
+    disconnect(client -> !"pgbouncer".equals(client.get("database")));
+    resume();
+    run("KILL");
+    for (Map<String, String> database : run("SHOW DATABASES")) {
+      if ("1".equals(database.get("paused"))) {
+        run("RESUME \"%s\"".formatted(database.getOrDefault("name", "").replace("\"", "\"\"")));
+      }
     }
   }
 

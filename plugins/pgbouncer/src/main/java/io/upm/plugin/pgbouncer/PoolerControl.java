@@ -34,6 +34,9 @@ final class PoolerControl implements AutoCloseable {
   /** Prefix in the stored state: this pooler may still have connections to an old primary. */
   private static final String STALE = "stale.";
 
+  /** Prefix in the stored state: this pooler's pools remember a parameter that the server lacks. */
+  private static final String DOWNGRADED = "downgraded.";
+
   private static final Duration DRAIN_POLL = Duration.ofMillis(2);
 
   private final AgentContext context;
@@ -109,6 +112,11 @@ final class PoolerControl implements AutoCloseable {
   private synchronized void store(Instance instance, Map<String, String> changes) {
     Map<String, String> state = files(instance).readState();
     PoolerRouting before = PoolerRouting.from(state);
+    if (hasScramIterations(state)
+        && changes.containsKey(PoolerState.MAJOR_VERSION)
+        && !hasScramIterations(changes)) {
+      Stream.of(Pooler.values()).forEach(pooler -> state.put(DOWNGRADED + pooler.label(), "true"));
+    }
     state.putAll(changes);
     PoolerRouting after = PoolerRouting.from(state);
     if (after.writes() == WriteRouting.HELD) {
@@ -129,6 +137,10 @@ final class PoolerControl implements AutoCloseable {
       releaseWriters(instance, state);
     }
     files(instance).writeState(state);
+  }
+
+  private static boolean hasScramIterations(Map<String, String> state) {
+    return Integer.parseInt(state.getOrDefault(PoolerState.MAJOR_VERSION, "0")) >= 16;
   }
 
   /**
@@ -184,14 +196,14 @@ final class PoolerControl implements AutoCloseable {
 
   synchronized void reconcile(Instance instance, Pooler pooler) throws IOException {
     Map<String, String> stored = files(instance).readState();
-    boolean stale = stored.containsKey(STALE + pooler.label());
+    int entries = stored.size();
     apply(instance, pooler, stored);
-    if (stale) {
+    if (stored.size() != entries) {
       files(instance).writeState(stored);
     }
   }
 
-  /** Brings a pooler to a state, and removes the pooler's stale mark from that. */
+  /** Brings a pooler to a state, and removes the pooler's marks from that. */
   private void apply(Instance instance, Pooler pooler, Map<String, String> stored)
       throws IOException {
     if (closed) {
@@ -219,6 +231,10 @@ final class PoolerControl implements AutoCloseable {
     if (stored.containsKey(STALE + pooler.label())) {
       console.disconnectFromOldTarget();
       stored.remove(STALE + pooler.label());
+    }
+    if (!held && stored.containsKey(DOWNGRADED + pooler.label())) {
+      console.forgetScramIterations();
+      stored.remove(DOWNGRADED + pooler.label());
     }
     if (!held) {
       console.resume();

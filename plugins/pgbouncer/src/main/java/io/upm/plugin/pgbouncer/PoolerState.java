@@ -19,6 +19,9 @@ record PoolerState(PoolerRouting routing, String authUser, Password authPassword
   /** In a request to drain: the target that will probably follow the hold. */
   static final String SUCCESSOR = "successor";
 
+  /** The major version of the server that was last routed to. Its report has this detail. */
+  static final String MAJOR_VERSION = "majorVersion";
+
   /** In the response to a drain in session mode: the process ids of the sessions on the primary. */
   static final String SESSIONS = "sessions";
 

@@ -147,7 +147,13 @@ record PostgresReport(PostgresSituation situation) {
             - server.wal().replayed();
     var details =
         new HashMap<String, Object>(
-            Map.of("timeline", server.wal().timeline(), "walDiff", Math.max(0, bytesBehind)));
+            Map.of(
+                "timeline",
+                server.wal().timeline(),
+                "walDiff",
+                Math.max(0, bytesBehind),
+                "majorVersion",
+                server.state().majorVersion()));
     if (server.name().equals(situation.primaryName())) {
       new UnreplicatedDataGuard(situation)
           .switchoverObstacle()

@@ -12,6 +12,7 @@ import java.util.Set;
  * @param process its cluster_name and process id, which distinguish it from another server with the
  *     same start time
  * @param systemId the system identifier of its data, which clones share
+ * @param majorVersion such as 17
  * @param restoreId identifies the restore that its data comes from, since a restore keeps the
  *     system identifier; empty if there was none
  * @param epoch the epoch of its last step; it refuses steps of earlier epochs
@@ -24,6 +25,7 @@ record PostgresState(
     String runId,
     String process,
     String systemId,
+    int majorVersion,
     String restoreId,
     long epoch,
     String dataMarker,

@@ -155,6 +155,7 @@ final class ModelPostgres {
         startTime.isEmpty() ? name + life : startTime,
         name,
         system,
+        17,
         restore,
         epoch,
         standing,

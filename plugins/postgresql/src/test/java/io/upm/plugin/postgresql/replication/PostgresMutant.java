@@ -125,6 +125,7 @@ enum PostgresMutant {
         state.runId(),
         state.process(),
         state.systemId(),
+        state.majorVersion(),
         state.restoreId(),
         unfenced ? memory.epoch() : state.epoch(),
         copy || fresh ? StandbyStart.inSyncMarker(name) : state.dataMarker(),
