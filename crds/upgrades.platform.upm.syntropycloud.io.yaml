@@ -209,8 +209,9 @@ spec:
                     description: What is wrong or in progress.
                     type: string
                   state:
-                    description: "Following, Copying, Stalled, or Unknown if it can't be observed."
+                    description: "Following, Blocked by data that are not replicated, Copying, Stalled, or Unknown if it can't be observed."
                     enum:
+                    - Blocked
                     - Copying
                     - Following
                     - Stalled

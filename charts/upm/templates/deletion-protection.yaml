@@ -17,7 +17,9 @@ spec:
     - expression: "!oldObject.?spec.?deletionProtection.orValue(false)"
       reason: Forbidden
       messageExpression: >-
-        'UnitSet ' + oldObject.metadata.name + ' has deletion protection. Set its spec.deletionProtection to false first.'
+        'UnitSet ' + oldObject.metadata.name + (oldObject.metadata.?labels[?'upm.io/upgrade'].hasValue()
+        ? ' is the copy of an online upgrade, and may have the only current data. Finish or cancel that upgrade instead.'
+        : ' has deletion protection. Set its spec.deletionProtection to false first.')
     - expression: "!oldObject.metadata.?annotations[?'upm.io/writes-moved-to'].hasValue() || has(namespaceObject.metadata.deletionTimestamp)"
       reason: Forbidden
       messageExpression: >-

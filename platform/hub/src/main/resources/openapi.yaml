@@ -4098,7 +4098,7 @@ components:
       type: object
       description: How the other set follows the one that takes the writes.
       properties:
-        state: {type: string, enum: [Following, Copying, Stalled, Unknown]}
+        state: {type: string, enum: [Following, Blocked, Copying, Stalled, Unknown]}
         lagMillis: {type: integer, description: Absent if it is too large to measure.}
         message: {type: string}
         checkedAt: {type: string, format: date-time}

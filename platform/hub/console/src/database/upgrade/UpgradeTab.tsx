@@ -153,7 +153,7 @@ function State({ upgrade }: { upgrade: Upgrade }) {
   const { t } = useTranslation('database');
   const { phase, message, problem, cancelling, replication } = upgrade;
   const hasPassed = phase === 'Succeeded' || phase === 'Rehearsed';
-  const isStuck = Boolean(problem) || replication?.state === 'Stalled' || replication?.state === 'Unknown';
+  const isStuck = Boolean(problem) || ['Blocked', 'Stalled', 'Unknown'].includes(replication?.state ?? '');
   const variant = phase === 'Failed' ? 'danger' : hasPassed ? 'success' : isStuck ? 'warning' : 'info';
   return (
     <Alert variant={variant} isInline component="p" title={cancelling ? t('upgrade.cancelling') : message}>

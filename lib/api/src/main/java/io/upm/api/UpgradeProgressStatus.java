@@ -114,7 +114,8 @@ public record UpgradeProgressStatus(
   /** The last observation of the replication between the two sets. */
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record ReplicationStatus(
-      @JsonPropertyDescription("Following, Copying, Stalled, or Unknown if it can't be observed.")
+      @JsonPropertyDescription(
+              "Following, Blocked by data that are not replicated, Copying, Stalled, or Unknown if it can't be observed.")
           State state,
       @JsonPropertyDescription("The lag. Absent if it is too large to measure.")
           @Nullable Long lagMillis,
@@ -125,12 +126,19 @@ public record UpgradeProgressStatus(
     public enum State {
       @JsonProperty("Following")
       FOLLOWING,
+      @JsonProperty("Blocked")
+      BLOCKED,
       @JsonProperty("Copying")
       COPYING,
       @JsonProperty("Stalled")
       STALLED,
       @JsonProperty("Unknown")
-      UNKNOWN
+      UNKNOWN;
+
+      /** Whether a move may be tried. It checks again for what has blocked it. */
+      public boolean appliesChanges() {
+        return this == FOLLOWING || this == BLOCKED;
+      }
     }
   }
 

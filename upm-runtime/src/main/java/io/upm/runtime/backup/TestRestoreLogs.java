@@ -33,6 +33,11 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
    * window and doesn't discredit the full backup.
    */
   Optional<String> findTarget(Backup backup, UnitSet set, Engine engine) {
+    // The logs of a set that an online upgrade has fenced don't lead to the present.
+    if (set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)
+        || set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_WRITES_MOVED_TO)) {
+      return Optional.of("");
+    }
     BackupSpec spec = backup.getSpec();
     Optional<SetBackupPlan> plan =
         SetBackupPlan.of(set.effectiveSpec(), engine)

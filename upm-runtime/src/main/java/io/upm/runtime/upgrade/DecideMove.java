@@ -73,7 +73,7 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     updateCopy();
     boolean wantsMove = !desiredWriter().equals(writer()) && isMoveDue();
     boolean isFollowing =
-        status().replication() != null && status().replication().state() == State.FOLLOWING;
+        status().replication() != null && status().replication().state().appliesChanges();
     Optional<UpgradeSide> unsettled =
         Stream.of(original, copy).filter(side -> !side.isSettled()).findFirst();
     if (wantsMove && isFollowing && unsettled.isEmpty()) {
@@ -124,6 +124,7 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     return switch (link.state()) {
       case WRITER_FENCED -> steps.enter(Phase.OPENING);
       case FOLLOWING -> record(State.FOLLOWING, link.lag(), link.message(), detail);
+      case BLOCKED -> record(State.BLOCKED, link.lag(), link.message(), detail);
       case COPYING -> record(State.COPYING, link.lag(), link.message(), detail);
       case STALLED -> record(State.STALLED, link.lag(), link.message(), detail);
     };
@@ -169,6 +170,10 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
       return steps.enter(Phase.FOLLOWING, next -> next.replication = null);
     }
     updateCopy();
+    // Only the writer's own backups can restore a time at which it took the writes.
+    if (fenced().equals(copy) && steps.observed.newestBackup(copy, _ -> true).isEmpty()) {
+      return steps.stay("waiting for the first backup of " + copy.name());
+    }
     return steps.after(
         steps.run(Action.PREPARE, fenced(), Optional.of(writer()), /* maxAttempts= */ 1),
         _ -> steps.enter(Phase.HOLDING, next -> next.pausedAt = steps.observed.now().toString()),
@@ -224,16 +229,12 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
         cause -> steps.repeatAfter(Duration.ofSeconds(1), cause));
   }
 
-  /** From here on only the copy gets the writes, so it needs a backup of its own. */
   private UpgradeProgressStatus detach() {
     if (!wantsFinish()) {
       return steps.enter(Phase.FOLLOWING, next -> next.replication = null);
     }
-    if (steps.observed.newestBackup(copy, _ -> true).isEmpty()) {
-      return steps.stay("waiting for the first backup of " + copy.name());
-    }
     return steps.after(
-        steps.run(Action.DETACH, original, Optional.of(copy), UpgradeSteps.MAX_ATTEMPTS),
+        steps.run(Action.DETACH, original, Optional.of(copy), /* maxAttempts= */ 3),
         _ ->
             steps.after(
                 steps.call(

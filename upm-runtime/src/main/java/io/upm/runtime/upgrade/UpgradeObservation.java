@@ -123,7 +123,7 @@ record UpgradeObservation(
                     .findOrActive(side.spec().type(), side.spec().pluginVersion())
                     .map(engine -> EngineFacts.of(engine, side.spec(), spec))),
         cluster.list(GrpcCall.class, new UpgradeObjects(upgrade).labels()),
-        Set.of(Phase.CHECKING, Phase.VERIFYING, Phase.DETACHING).contains(phase)
+        Set.of(Phase.CHECKING, Phase.VERIFYING, Phase.PREPARING_MOVE).contains(phase)
             ? cluster.list(Backup.class, Map.of())
             : List.of(),
         prepared

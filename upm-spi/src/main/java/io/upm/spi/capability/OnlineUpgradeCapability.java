@@ -47,6 +47,8 @@ public non-sealed interface OnlineUpgradeCapability extends Capability {
   enum LinkState {
     /** It has all data up to its lag. */
     FOLLOWING,
+    /** It follows, but the writer has something that isn't replicated, so the writes can't move. */
+    BLOCKED,
     /** It may have missed changes, so it copies all data again. */
     COPYING,
     /** It can't apply the next change. */

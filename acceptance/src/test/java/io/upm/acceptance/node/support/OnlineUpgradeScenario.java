@@ -25,6 +25,8 @@ public abstract class OnlineUpgradeScenario {
           .contains("Database awkward", "noting on", "--offline");
       orders.sql("awkward", "ALTER TABLE watched ENABLE TRIGGER noting");
 
+      orders.tool.runInProcess("upgrade", NAME, "--to", VERSION).expect(2);
+      assertThat(orders.status()).as("an upgrade whose restart was not confirmed").isEmpty();
       assertThat(orders.upgrade("--to", VERSION, "--timeout", "15m").expect(0).out())
           .contains("--cutover");
       orders.startClients();
@@ -52,13 +54,22 @@ public abstract class OnlineUpgradeScenario {
 
       assertThatThrownBy(() -> orders.cluster.delete("UnitSet", NAME))
           .hasMessageContaining("is in an online upgrade");
+      theCopyRefusesChanges(orders);
+      aLargeObjectBlocksTheWayBackAndTheFinish(orders);
+
+      // From 1.26 on, PgBouncer must disconnect its clients for the way back to 15.
+      assertThat(orders.versionBehindProxy()).startsWith("17");
+      assertThat(orders.errorsBehindProxy()).isEmpty();
       orders.move("--rollback");
+      assertThat(orders.versionBehindProxy()).startsWith("15");
+      assertThat(orders.errorsBehindProxy()).hasSizeLessThanOrEqualTo(1);
+      orders.errorsBehindProxy().clear();
       assertThat(version(orders)).startsWith("15");
       assertThat(orders.sql("shop", "SELECT id FROM scratch")).containsExactly("7");
       assertThat(fingerprint(orders)).isEqualTo(fingerprint);
 
       orders.move("--cutover");
-      aBackupOfTheFencedSetRestoresOpen(orders);
+      onlyABackupOfTheFencedSetRestores(orders);
       assertThat(orders.move("--finish").out()).contains("orders runs " + VERSION);
       assertThat(version(orders)).startsWith("17");
       assertThat(fingerprint(orders)).isEqualTo(fingerprint);
@@ -69,9 +80,34 @@ public abstract class OnlineUpgradeScenario {
     }
   }
 
-  private static void aBackupOfTheFencedSetRestoresOpen(UpgradedSet orders) {
+  private static void theCopyRefusesChanges(UpgradedSet orders) {
+    assertThat(orders.tool.runInProcess("set", COPY, "work_mem=8MB", "--yes").expect(1).err())
+        .contains("gets its spec from the set that is being upgraded");
+    assertThatThrownBy(() -> orders.cluster.delete("UnitSet", COPY))
+        .hasMessageContaining("Finish or cancel that upgrade");
+    assertThat(orders.tool.runInProcess("status", COPY).out())
+        .contains("copy of an online upgrade");
+  }
+
+  private static void aLargeObjectBlocksTheWayBackAndTheFinish(UpgradedSet orders) {
+    orders.sql("shop", "SELECT lo_from_bytea(4242, 'late')");
+    orders.cluster.await(
+        "the way back is closed", () -> !orders.status().orElseThrow().reversible());
+    assertThat(orders.upgrade("--finish").expect(1).err()).contains("large objects", "delete them");
+    orders.sql("shop", "SELECT lo_unlink(4242)");
+  }
+
+  private static void onlyABackupOfTheFencedSetRestores(UpgradedSet orders) {
     orders.awaitFollowing();
-    orders.tool.runInProcess("restore", "restored", "--from", NAME, "--yes").expect(0);
+    assertThat(
+            orders.tool.runInProcess("restore", "stale", "--from", NAME, "--yes").expect(1).err())
+        .contains("was fenced", COPY);
+    orders.cluster.delete("UnitSet", "stale");
+    orders.tool.runInProcess("backup", NAME, "--name", "fenced").expect(0);
+    orders
+        .tool
+        .runInProcess("restore", "restored", "--from", NAME, "--backup", "fenced", "--yes")
+        .expect(0);
     orders
         .tool
         .connect(

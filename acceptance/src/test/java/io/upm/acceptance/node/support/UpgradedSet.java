@@ -72,6 +72,12 @@ final class UpgradedSet implements AutoCloseable {
     awaitWrites();
   }
 
+  /** Logs in anew through the proxy, and returns the server's version. */
+  String versionBehindProxy() {
+    return set.sqlAt(set.site.address(NAME + "-proxy-svc") + ":6432", "shop", "SHOW server_version")
+        .getFirst();
+  }
+
   Collection<String> errorsBehindProxy() {
     return pooled().errors;
   }

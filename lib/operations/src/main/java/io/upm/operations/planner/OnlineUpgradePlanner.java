@@ -13,7 +13,6 @@ import io.upm.api.UnitSetSpec;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
-import io.upm.api.UpgradeProgressStatus.ReplicationStatus;
 import io.upm.api.UpgradeSpec;
 import io.upm.api.UpgradeSpec.Stage;
 import io.upm.operations.EngineCapabilities;
@@ -134,7 +133,8 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   public OperationPlan cutOver() {
     Upgrade upgrade = requireMovable(Stage.CUTOVER);
     return stage(upgrade, Stage.CUTOVER)
-        .warn(
+        .warnIf(
+            upgrade.getStatus().writer().equals(name()),
             "Writes pause for some seconds, and then go to version %s. Clients are disconnected once, unless a proxy pools their transactions."
                 .formatted(upgrade.getSpec().version()));
   }
@@ -142,7 +142,8 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
   public OperationPlan rollBack() {
     Upgrade upgrade = requireMovable(Stage.PREPARE);
     return stage(upgrade, Stage.PREPARE)
-        .warn(
+        .warnIf(
+            !upgrade.getStatus().writer().equals(name()),
             "Writes pause for some seconds, and then go to version %s again, which has all of them."
                 .formatted(upgrade.getStatus().fromVersion()));
   }
@@ -157,8 +158,7 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
     boolean moves = status.writer().equals(name()) == (stage == Stage.CUTOVER);
     boolean cannotFollow =
         status.phase().compareTo(Phase.FOLLOWING) < 0
-            || (status.replication() != null
-                && status.replication().state() != ReplicationStatus.State.FOLLOWING);
+            || (status.replication() != null && !status.replication().state().appliesChanges());
     if (moves
         && cannotFollow
         && (upgrade.getSpec().stage() != stage || upgrade.hasFailedAttempt())) {
@@ -227,6 +227,10 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
 
   /** Returns the set's online upgrade, which has a status. */
   public Upgrade requireRunning() {
+    if (set().getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)) {
+      throw refused(
+          "%s is the copy of an upgrade. Name the set that is being upgraded.".formatted(name()));
+    }
     return findUpgrade()
         .filter(upgrade ->
             !upgrade.ended() && upgrade.getStatus() != null && !upgrade.isMarkedForDeletion())

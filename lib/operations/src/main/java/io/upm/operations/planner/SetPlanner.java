@@ -143,6 +143,7 @@ public record SetPlanner(
     var plan = new OperationPlan();
     new RelatedSets(cluster, set, others, engines).planUnlinking(plan);
     plan.write(ObjectWrite.delete(set));
+    StatusAssembly.upgradeCopyWarning(set).ifPresent(plan::warn);
     StatusAssembly.onlineUpgradeWarning(snapshot)
         .ifPresent(running ->
             plan.refuse(

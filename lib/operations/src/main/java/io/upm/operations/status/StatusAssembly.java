@@ -266,6 +266,7 @@ public final class StatusAssembly {
     return Stream.of(
             withRemedies(standbyWarning().stream(), operations),
             withRemedies(onlineUpgradeWarning(snapshot).stream(), operations),
+            withRemedies(set.flatMap(StatusAssembly::upgradeCopyWarning).stream()),
             withRemedies(set.map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning).stream()),
             withRemedies(
                 snapshot.topologies().stream().flatMap(one -> pluginWarning(one).stream()).limit(1),
@@ -303,9 +304,23 @@ public final class StatusAssembly {
         .flatMap(topology -> Stream.ofNullable(topology.getMetadata().getAnnotations()))
         .flatMap(annotations -> Stream.ofNullable(annotations.get(Names.ANNOTATION_SERVED_BY)))
         .findFirst()
-        .map(
-            "An online upgrade is running, and UnitSet %s takes the writes. Schema changes are refused until it is finished or cancelled."
-                ::formatted);
+        .map(writer ->
+            "An online upgrade is running, and UnitSet %s takes the writes.%s Schema changes are refused until it ends."
+                .formatted(
+                    writer,
+                    snapshot
+                            .set()
+                            .filter(set -> set.getMetadata().getName().equals(writer))
+                            .isPresent()
+                        ? ""
+                        : " This set's own units are fenced, and its Services lead to that one."));
+  }
+
+  /** Says that the set is an Upgrade's copy, if it is. */
+  public static Optional<String> upgradeCopyWarning(UnitSet set) {
+    return Optional.of(
+            "This set is the copy of an online upgrade or a rehearsal. It is deleted when that is finished or cancelled, and may be fenced or take the writes meanwhile.")
+        .filter(_ -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE));
   }
 
   private Optional<String> standbyWarning() {

@@ -81,7 +81,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   void start(Goal goal) throws InterruptedException {
-    if (planner().findUpgrade().filter(one -> !one.ended() && goal.isThatOf(one)).isEmpty()) {
+    boolean isNew =
+        planner().findUpgrade().filter(one -> !one.ended() && goal.isThatOf(one)).isEmpty();
+    if (isNew) {
       change.runner().run(planner().start(goal));
     }
     change.print("building version %s beside %s".formatted(goal.version(), name));
@@ -93,7 +95,15 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
             planner().findUpgrade().orElseThrow(),
             one -> isReady(one) || !one.getStatus().requiredParameters().isEmpty());
     if (!isReady(upgrade)) {
-      applyParameters(upgrade.getStatus().requiredParameters());
+      try {
+        applyParameters(upgrade.getStatus().requiredParameters());
+      } catch (CliException declined) {
+        // Its message says that nothing was changed.
+        if (isNew) {
+          delete(upgrade);
+        }
+        throw declined;
+      }
       upgrade = await(upgrade, OnlineUpgradeAction::isReady);
     }
     upgrade.getStatus().notes().forEach(note -> change.print("Note: " + note));
@@ -201,6 +211,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
       UpgradeProgressStatus status = await(upgrade, _ -> false).getStatus();
       printPause(status);
       change.print(status.message());
+      change.print(
+          "Only the Backups of %s can restore a time at which it took the writes, so keep them as long as those of %s."
+              .formatted(upgrade.copyName(), name));
       SetChangeProgress.backupNotice(change.read(name)).ifPresent(change::print);
     }
   }
@@ -222,7 +235,9 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
             planner().cancel(upgrade));
     if (waits) {
       delete(upgrade);
-      change.print("%s is deleted, and %s takes the writes.".formatted(upgrade.copyName(), name));
+      change.print(
+          "The %s is cancelled, and has left no copy. %s takes the writes."
+              .formatted(upgrade.rehearses() ? "rehearsal" : "upgrade", name));
     } else {
       change.runner().run(planner().cancel(upgrade));
     }

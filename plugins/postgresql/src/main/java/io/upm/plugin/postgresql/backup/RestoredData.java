@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,8 +66,27 @@ record RestoredData(
    * What the data directory contains.
    *
    * @param invalidDatabases the databases that were being dropped where the recovery ended
+   * @param fence the fence of an online upgrade that the data had there
    */
-  record Outcome(PrivateRecovery.EndPoint reached, List<String> invalidDatabases) {}
+  record Outcome(
+      PrivateRecovery.EndPoint reached, List<String> invalidDatabases, Optional<Fence> fence) {}
+
+  /**
+   * A fenced server has the writer's commits only after a lag, which lasts as long as its own
+   * upgrade.
+   *
+   * @param writer the unit that took the writes
+   */
+  record Fence(String since, String writer) {
+    PluginException refusal(RecoveryTarget target) {
+      return Place.wrong(
+          "until",
+          target.text(),
+          ("a time before %s, or a backup without its logs. From then on the set was fenced in an online upgrade, so it may lack commits."
+                  + " For later ones, restore from the UnitSet of %s, which took the writes")
+              .formatted(since, writer));
+    }
+  }
 
   /** Creates the data directory, and promotes it at a target. */
   interface Replay {
@@ -79,6 +99,9 @@ record RestoredData(
 
   Outcome build(RecoveryTarget target, Path data, Path staging, Replay replay) throws IOException {
     Outcome atTime = adopt(replay.upTo(target), data, staging, context);
+    if (atTime.fence().isPresent() && !target.text().isEmpty()) {
+      throw atTime.fence().get().refusal(target);
+    }
     if (atTime.invalidDatabases().isEmpty() || !target.isTime()) {
       return atTime;
     }
@@ -138,15 +161,24 @@ record RestoredData(
     ArchiveGeneration.startNew(data);
     TimelineHistory history = reached.history().afterRestore(ArchiveGeneration.of(data));
     Directories.write(data.resolve("pg_wal").resolve(history.name()), history.text());
-    return new Outcome(reached, adapt(data, staging.resolve("invalid-databases"), context));
+    Path invalid = staging.resolve("invalid-databases");
+    Path fence = staging.resolve("fence");
+    adapt(data, invalid, fence, context);
+    return new Outcome(
+        reached,
+        new String(Files.readAllBytes(invalid), StandardCharsets.UTF_8).lines().toList(),
+        Files.readAllLines(fence).stream()
+            .map(row -> row.split("\t", 2))
+            .map(row -> new Fence(row[0], row[1]))
+            .findFirst());
   }
 
   /**
-   * Adapts the data to this set, and returns the names of its invalid databases. That start also
-   * proves that the set's parameters allow for the data's prepared transactions and replication
-   * origins.
+   * Adapts the data to this set, and writes its invalid databases and its fence to files. That
+   * start also proves that the set's parameters allow for the data's prepared transactions and
+   * replication origins.
    */
-  private static List<String> adapt(Path data, Path outputFile, ActionContext context)
+  private static void adapt(Path data, Path invalid, Path fence, ActionContext context)
       throws IOException {
     Instance instance = context.instance();
     var statements = new ArrayList<>(SystemRoles.statements(instance, context.accounts()));
@@ -156,8 +188,10 @@ record RestoredData(
     if (RecoveryActions.isInspected(instance)) {
       statements.add(lockOtherRoles(context));
     }
-    statements.add(INVALID_DATABASES.formatted(Quoted.literal(outputFile.toString())));
-    Path upgraded = outputFile.resolveSibling("databases-in-upgrade");
+    statements.add(INVALID_DATABASES.formatted(Quoted.literal(invalid.toString())));
+    statements.add(
+        "COPY (%s) TO %s".formatted(UpgradeTraces.FIND_FENCE, Quoted.literal(fence.toString())));
+    Path upgraded = invalid.resolveSibling("databases-in-upgrade");
     statements.add(
         DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
@@ -182,7 +216,6 @@ record RestoredData(
     for (String database : databases) {
       runSingleUser(data, database, UpgradeTraces.removalFromRestoredDatabase(database), context);
     }
-    return new String(Files.readAllBytes(outputFile), StandardCharsets.UTF_8).lines().toList();
   }
 
   private static void runSingleUser(

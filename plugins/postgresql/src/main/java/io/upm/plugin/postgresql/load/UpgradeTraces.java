@@ -23,6 +23,11 @@ public final class UpgradeTraces {
   /** When the database was fenced, in seconds since 1970. */
   public static final String FENCED = "upm_upgrade.fenced";
 
+  /**
+   * The unit that takes the writes while this server is fenced. The maintenance database has it.
+   */
+  public static final String WRITER = "upm_upgrade.writer";
+
   /** The connection limit and the read-only default that the fence has replaced. */
   public static final String SAVED = "upm_upgrade.saved";
 
@@ -32,6 +37,14 @@ public final class UpgradeTraces {
   /** Selects a row if the server takes part in an upgrade. */
   public static final String FIND =
       "SELECT 1 FROM pg_catalog.pg_database d WHERE %s IS NOT NULL".formatted(setting(EPOCH));
+
+  /**
+   * Selects since when the server is fenced and the unit that takes the writes, if it is fenced.
+   */
+  public static final String FIND_FENCE =
+      ("SELECT to_char(to_timestamp(%1$s::bigint) AT TIME ZONE 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS\"Z\"'), %2$s"
+              + " FROM pg_catalog.pg_database d WHERE datname = current_database() AND %1$s IS NOT NULL")
+          .formatted(setting(FENCED), setting(WRITER));
 
   /** Returns each fenced database to its own read-only default. */
   public static final String RESTORE_READ_ONLY_DEFAULT =
@@ -70,8 +83,8 @@ public final class UpgradeTraces {
   /** Run it last, because the epoch shows that something may be left. */
   public static final String FORGET =
       PostgresSession.executeEach(
-          "SELECT format('ALTER DATABASE %%1$I RESET %s; ALTER DATABASE %%1$I RESET %s', datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
-              .formatted(LINK, EPOCH));
+          "SELECT format('ALTER DATABASE %%1$I RESET %s; ALTER DATABASE %%1$I RESET %s; ALTER DATABASE %%1$I RESET %s', datname) FROM pg_database WHERE datallowconn AND datconnlimit <> -2"
+              .formatted(LINK, WRITER, EPOCH));
 
   /**
    * A fenced database gets its sequences' values only every few seconds, so its rows may have later

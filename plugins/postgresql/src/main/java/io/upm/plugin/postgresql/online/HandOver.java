@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives the fenced server all that the writer has. Both are fenced afterwards, and the runtime
@@ -25,10 +26,8 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
   void prepare() throws SQLException {
     // A delayed call of the previous step would drop the new slots.
     new WriteFence(fenced).recordEpoch(step);
-    var definitions = new SharedDefinitions(writer, fenced);
-    definitions.requireSameGlobals();
-    definitions.requireSameTables();
-    requireNoUnreplicatedData();
+    requireNoObstacle();
+    new SharedDefinitions(writer, fenced).requireSameTables();
     List<DatabaseLink> links = completeLinks(fenced.replicatedDatabases());
     for (DatabaseLink link : links) {
       DerivedData.refreshViews(writer.in(link.database()), fenced.in(link.database()));
@@ -55,7 +54,7 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     var pause = new WritePause(MAX_PAUSE, "Try again when the load is lower.");
     writer.within(MAX_PAUSE.plusSeconds(1));
     fenced.within(MAX_PAUSE.plusSeconds(1));
-    new WriteFence(writer).close(step);
+    new WriteFence(writer).close(step, fenced);
     if (ImportCatalog.isTrue(writer.maintenance(), "count(*) > 0 FROM pg_prepared_xacts")) {
       throw PluginException.user(
           "%s has prepared transactions, which can't move. Commit them or roll them back."
@@ -68,10 +67,8 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
       }
       DerivedData.copySequences(writer.in(link.database()), fenced.in(link.database()));
     }
-    requireNoUnreplicatedData();
-    var definitions = new SharedDefinitions(writer, fenced);
-    definitions.requireSameGlobals();
-    definitions.copyPasswords();
+    requireNoObstacle();
+    new SharedDefinitions(writer, fenced).copyPasswords();
     recordReverseStart(links);
     writer.awaitReplicas(step.peerReplicas(), pause);
     fenced.awaitReplicas(step.replicas(), pause);
@@ -101,10 +98,20 @@ record HandOver(UpgradeServer writer, UpgradeServer fenced, UpgradeStep step) {
     return links;
   }
 
-  private void requireNoUnreplicatedData() throws SQLException {
-    List<String> found = new OnlineObstacles(writer, step).findUnreplicatedData();
-    if (!found.isEmpty()) {
-      throw PluginException.user(String.join(" ", found));
+  /** Says what clients have done on the writer that the replication doesn't carry. */
+  Optional<String> findObstacle() throws SQLException {
+    List<String> data = new OnlineObstacles(writer, step).findUnreplicatedData();
+    return data.isEmpty()
+        ? new SharedDefinitions(writer, fenced).findDifferentGlobals()
+        : Optional.of(
+            "%s Save those data, and delete them on %s. You can load them again after the upgrade."
+                .formatted(String.join(" ", data), writer.name()));
+  }
+
+  void requireNoObstacle() throws SQLException {
+    Optional<String> obstacle = findObstacle();
+    if (obstacle.isPresent()) {
+      throw PluginException.user(obstacle.get());
     }
   }
 }

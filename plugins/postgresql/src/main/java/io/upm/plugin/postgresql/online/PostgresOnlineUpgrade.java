@@ -93,7 +93,7 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
         step,
         context,
         (writer, copy) -> {
-          new WriteFence(copy).close(step);
+          new WriteFence(copy).close(step, writer);
           refuseDdl(copy);
           for (String database : copy.replicatedDatabases()) {
             SchemaFreeze.of(copy, database).guardAndPublishTables();
@@ -133,7 +133,13 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
           for (String database : databases) {
             all.add(new DatabaseLink(writer, fenced, database).status());
           }
-          return worst(all);
+          LinkStatus link = worst(all);
+          return link.state() != LinkState.FOLLOWING
+              ? link
+              : new HandOver(writer, fenced, step)
+                  .findObstacle()
+                  .map(obstacle -> new LinkStatus(LinkState.BLOCKED, link.lag(), obstacle))
+                  .orElse(link);
         });
   }
 
@@ -184,6 +190,8 @@ public final class PostgresOnlineUpgrade implements OnlineUpgradeCapability {
         step,
         context,
         (writer, fenced) -> {
+          // The finish ends the way back, so its last move must be possible.
+          new HandOver(writer, fenced, step).requireNoObstacle();
           for (String database : fenced.replicatedDatabases()) {
             new DatabaseLink(writer, fenced, database).detach();
           }

@@ -9,6 +9,7 @@ import io.upm.spi.PluginException;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -42,13 +43,17 @@ record SharedDefinitions(UpgradeServer writer, UpgradeServer fenced) {
   private static final String PASSWORDS =
       "SELECT rolname AS name, rolpassword AS definition FROM pg_authid WHERE " + OWN_ROLES;
 
-  void requireSameGlobals() throws SQLException {
-    requireSame(writer.maintenance(), fenced.maintenance(), GLOBALS);
+  Optional<String> findDifferentGlobals() throws SQLException {
+    return findDifference(writer.maintenance(), fenced.maintenance(), GLOBALS);
   }
 
   void requireSameTables() throws SQLException {
     for (String database : writer.databases()) {
-      requireSame(writer.in(database), fenced.in(database), COLUMNS);
+      Optional<String> difference =
+          findDifference(writer.in(database), fenced.in(database), COLUMNS);
+      if (difference.isPresent()) {
+        throw PluginException.user(difference.get());
+      }
     }
   }
 
@@ -69,14 +74,15 @@ record SharedDefinitions(UpgradeServer writer, UpgradeServer fenced) {
     }
   }
 
-  private void requireSame(SqlSession one, SqlSession other, String query) throws SQLException {
+  private Optional<String> findDifference(SqlSession one, SqlSession other, String query)
+      throws SQLException {
     List<String> names = ImportFindings.differingKeys(read(one, query), read(other, query));
-    if (!names.isEmpty()) {
-      throw PluginException.user(
-          ("These differ between %s and %s, because logical replication doesn't carry them: %s."
-                  + " Undo the change, or repeat it on %2$s after SET default_transaction_read_only = off.")
-              .formatted(writer.name(), fenced.name(), ImportFindings.list(names)));
-    }
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("These differ between %s and %s, because logical replication doesn't carry them: %s."
+                    + " Undo the change, or repeat it on %2$s after SET default_transaction_read_only = off.")
+                .formatted(writer.name(), fenced.name(), ImportFindings.list(names)));
   }
 
   private static Map<String, String> read(SqlSession session, String query) throws SQLException {

@@ -57,8 +57,13 @@ record WriteFence(UpgradeServer server) {
   }
 
   /** Returns when no client can change anything. */
-  void close(UpgradeStep step) throws SQLException {
-    commit(step, List.of(CLOSE));
+  void close(UpgradeStep step, UpgradeServer nextWriter) throws SQLException {
+    commit(
+        step,
+        List.of(
+            CLOSE,
+            UpgradeServer.assignment(
+                PostgresLogin.MAINTENANCE, UpgradeTraces.WRITER, nextWriter.name())));
     disconnect(LOGINS + " UNION ALL " + CLIENTS);
   }
 
