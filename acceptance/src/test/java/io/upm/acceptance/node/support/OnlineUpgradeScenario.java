@@ -81,7 +81,7 @@ public abstract class OnlineUpgradeScenario {
   }
 
   private static void theCopyRefusesChanges(UpgradedSet orders) {
-    assertThat(orders.tool.runInProcess("set", COPY, "work_mem=8MB", "--yes").expect(1).err())
+    assertThat(orders.tool.runInProcess("set", COPY, "work_mem=8MB", "--yes").expect(4).err())
         .contains("gets its spec from the set that is being upgraded");
     assertThatThrownBy(() -> orders.cluster.delete("UnitSet", COPY))
         .hasMessageContaining("Finish or cancel that upgrade");
