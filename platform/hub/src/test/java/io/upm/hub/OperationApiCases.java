@@ -280,6 +280,22 @@ abstract class OperationApiCases extends OnRecordedHub {
         () -> assertThat(retrying.post(ORDERS + "/operations", request).ok()).isEqualTo(first));
   }
 
+  @Test
+  void theReviewOfARestoreInPlaceSaysThatAPromotionMayFollow() {
+    JsonNode review =
+        owner
+            .post(
+                ORDERS + "/operations?dryRun=true",
+                Map.of(
+                    "operation",
+                    "action:restore",
+                    "parameters",
+                    Map.of("parameters", Map.of("source", "s3://backups/shop/orders/1/"))))
+            .ok();
+
+    assertThat(review.path("warnings").toString()).contains("until you promote orders-");
+  }
+
   private Answer start(String operation, String parameters) {
     return owner.post(
         ORDERS + "/operations", Map.of("operation", operation, "parameters", tree(parameters)));

@@ -150,9 +150,7 @@ public final class SetForecast {
     if (units().stream().anyMatch(this::isReconfiguredInPlace)) {
       notes.add(
           files().stream().anyMatch(this::needsRestart)
-              ? "on units that keep running, the new configuration takes effect after: upm"
-                  + " restart "
-                  + input.view().set().getMetadata().getName()
+              ? "on units that keep running, the new configuration takes effect after a restart"
               : "on units that keep running, the new configuration takes effect immediately");
     }
     return notes;

@@ -57,8 +57,7 @@ class PlanTest {
 
     assertThat(plan.units()).extracting(UnitPlan::fate).containsOnly(Fate.KEPT);
     assertThat(plan.notes())
-        .contains(
-            "on units that keep running, the new configuration takes effect after: upm restart db");
+        .contains("on units that keep running, the new configuration takes effect after a restart");
     assertThat(plan.files().getFirst().lines()).containsExactly("- links=0", "+ links=7");
     assertThat(plan.files().getFirst().units()).containsExactly("db-0", "db-1", "db-2");
   }

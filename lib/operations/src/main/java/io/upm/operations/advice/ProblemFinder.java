@@ -10,8 +10,6 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.VolumeNames;
 import io.upm.operations.Fields;
-import io.upm.operations.StatusRemedy;
-import io.upm.operations.StatusRemedy.Page;
 import io.upm.operations.StatusView.Concern;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,9 +188,11 @@ public final class ProblemFinder {
   }
 
   /** Returns {@code status.waitingFor} as a problem, if it is set. */
-  public static List<Concern> inWaitingFor(Subject subject, @Nullable Object waitingFor) {
+  public static List<Concern> inWaitingFor(Subject subject, @Nullable Object topologyStatus) {
     var concerns = new ArrayList<Concern>();
-    if (waitingFor instanceof Map<?, ?> fields && fields.get("predicate") != null) {
+    if (topologyStatus instanceof Map<?, ?> status
+        && status.get("waitingFor") instanceof Map<?, ?> fields
+        && fields.get("predicate") != null) {
       concerns.add(
           new Concern(
                   subject.displayName(),
@@ -205,7 +205,7 @@ public final class ProblemFinder {
               // Without a deadline it waits for the user. Only the plugin's message says for what.
               .withRemedies(
                   fields.get("deadline") == null
-                      ? List.of(StatusRemedy.open(Page.OPERATIONS))
+                      ? RemedySelector.forWaitingTopology(status)
                       : List.of()));
     }
     return concerns;

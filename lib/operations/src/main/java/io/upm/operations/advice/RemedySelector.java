@@ -7,10 +7,12 @@ import io.upm.api.ConditionTypes;
 import io.upm.api.FailureCause;
 import io.upm.api.Names;
 import io.upm.api.Reasons;
+import io.upm.operations.Fields;
 import io.upm.operations.StatusRemedy;
 import io.upm.operations.StatusRemedy.Page;
 import io.upm.operations.advice.ProblemFinder.Subject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,6 +31,15 @@ final class RemedySelector {
       case "Unit" -> forUnit(subject, condition, reason);
       default -> forSet(subject, condition, reason);
     };
+  }
+
+  /** Returns the remedies of a topology that waits for the user. */
+  static List<StatusRemedy> forWaitingTopology(Map<?, ?> status) {
+    String primary = Fields.text(status.get("source"));
+    Map<?, ?> node = Fields.entries(status.get("topology")).get(primary);
+    return primary.isEmpty() || (node != null && Boolean.TRUE.equals(node.get("ready")))
+        ? List.of(open(Page.OPERATIONS))
+        : List.of(open(Page.OPERATIONS), run("promote"));
   }
 
   static StatusRemedy logsOf(String unit) {

@@ -405,7 +405,7 @@ public final class StatusAssembly {
         new ArrayList<>(
             ProblemFinder.unobservedGeneration(
                 topology, Fields.number(Fields.at(topology, "status", "observedGeneration"))));
-    ProblemFinder.inWaitingFor(subject, Fields.at(topology, "status", "waitingFor"))
+    ProblemFinder.inWaitingFor(subject, Fields.at(topology, "status"))
         .forEach(waiting -> concerns.add(starting.withHintToWait(waiting)));
     concerns.addAll(ProblemFinder.inNodes(subject, Fields.at(topology, "status", "topology")));
     concerns.addAll(

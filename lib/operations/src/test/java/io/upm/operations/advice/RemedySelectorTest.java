@@ -59,7 +59,29 @@ class RemedySelectorTest {
   void aCommandInAPluginsMessageSelectsNothing() {
     var waitingFor = Map.of("predicate", "a primary", "unblock", "upm promote --accept-data-loss");
 
-    assertThat(ProblemFinder.inWaitingFor(SET, waitingFor).getFirst().remedies())
+    assertThat(
+            ProblemFinder.inWaitingFor(SET, Map.of("waitingFor", waitingFor)).getFirst().remedies())
         .containsExactly(StatusRemedy.open(Page.OPERATIONS));
+  }
+
+  @Test
+  void aWaitForTheUserOffersAPromotionUnlessThePrimaryIsReady() {
+    for (boolean isReady : List.of(true, false)) {
+      var status =
+          Map.of(
+              "waitingFor",
+              Map.of("predicate", "a primary"),
+              "source",
+              "orders-0",
+              "topology",
+              Map.of("orders-0", Map.of("ready", isReady)));
+
+      assertThat(
+              ProblemFinder.inWaitingFor(SET, status)
+                  .getFirst()
+                  .remedies()
+                  .contains(StatusRemedy.run("promote")))
+          .isEqualTo(!isReady);
+    }
   }
 }

@@ -110,7 +110,13 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
     Optional<String> session =
         Optional.of(request.parameters().path(EngineActivity.SESSION).asText().split("@", 2)[0])
             .filter(_ -> EngineActivity.SESSION_ACTIONS.contains(action.name()));
-    return set.change("operation." + action.name())
+    PlannedChange change = set.change("operation." + action.name());
+    if (action.purpose().equals(EngineSpec.Action.RESTORE) && set.spec().topology() != null) {
+      change.warn(
+          "UPM may not trust the restored data to be the newest. Clients then can't write until you promote %s, and accept the data loss."
+              .formatted(unitName));
+    }
+    return change
         .following(LifecyclePlanner.runAction(target, call, action.destructive()))
         .takingTime()
         .blame("spec.parameters", "parameters.parameters")
