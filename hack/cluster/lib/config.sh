@@ -19,6 +19,9 @@ esac
 # How long a node may be silent before Kubernetes calls it NotReady.
 UPM_NODE_GRACE=${UPM_NODE_GRACE:-20s}
 
+# The size of the sparse file that holds all volumes of the StorageClass btrfs.
+UPM_SNAPSHOT_POOL=${UPM_SNAPSHOT_POOL:-64G}
+
 # A cluster keeps the IP family that it was created with.
 if [[ -s $UPM_STATE/ip-family ]]; then UPM_IP_FAMILY=$(<"$UPM_STATE/ip-family"); elif [[ -e $UPM_STATE/cluster ]]; then UPM_IP_FAMILY=IPv4; fi
 UPM_IP_FAMILY=${UPM_IP_FAMILY:-IPv4}
@@ -87,6 +90,7 @@ S3_DIR=$UPM_CACHE/bin/versitygw-$S3_VERSION
 DEX_DIR=$UPM_CACHE/bin/dex-$DEX_VERSION
 # By content of their sources.
 OWN_DIR=$UPM_CACHE/bin/own-$(cat "$HERE"/{pause,testimage,volumes}/main.go | cksum | cut -d' ' -f1)
+CSI_DIR=$UPM_CACHE/bin/csi-$(cat "$HERE"/csi/{go.mod,*.go} | cksum | cut -d' ' -f1)
 PROBE_DIR=$OWN_DIR-probe
 PKI=$UPM_STATE/pki
 KUBECONFIG_ADMIN=$UPM_STATE/kubeconfig

@@ -44,11 +44,12 @@ start_apiserver() {
   # Aggregator routing: webhooks are called at their Pods' addresses, whichever node the host's Service route uses.
 }
 
+control_plane_daemon() { daemon "$1" nsenter --mount="$UPM_STATE/mounts/control-plane" -- "${@:2}"; }
+
 start_controller_manager() {
   # Runs where /tmp is the nodes' /tmp: it makes the hostPath volumes.
   make_mounts control-plane "$UPM_STATE/control-plane"
-  daemon kube-controller-manager nsenter --mount="$UPM_STATE/mounts/control-plane" -- \
-    "$KUBERNETES_DIR/kube-controller-manager" --kubeconfig="$UPM_STATE/kube-controller-manager.kubeconfig" \
+  control_plane_daemon kube-controller-manager "$KUBERNETES_DIR/kube-controller-manager" --kubeconfig="$UPM_STATE/kube-controller-manager.kubeconfig" \
     --authentication-kubeconfig="$UPM_STATE/kube-controller-manager.kubeconfig" \
     --authorization-kubeconfig="$UPM_STATE/kube-controller-manager.kubeconfig" \
     --bind-address="$LOOPBACK" --cert-dir="$UPM_STATE/control-plane" --leader-elect=false --use-service-account-credentials \
@@ -101,12 +102,14 @@ CONF
 coredns_ready() { curl -sf --noproxy '*' -o /dev/null --max-time 2 "http://$LOOPBACK:8181/ready"; }
 
 apply_addons() {
-  kube apply --server-side -f - >>"$UPM_STATE/logs/addons.log" 2>&1 <<YAML
+  local is_default=true
+  if kube get storageclass btrfs -o yaml 2>/dev/null | grep -q 'is-default-class: "true"'; then is_default=false; fi
+  kube apply --server-side --force-conflicts -f - >>"$UPM_STATE/logs/addons.log" 2>&1 <<YAML
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
   name: host-path
-  annotations: {storageclass.kubernetes.io/is-default-class: "true"}
+  annotations: {storageclass.kubernetes.io/is-default-class: "$is_default"}
 provisioner: kubernetes.io/host-path
 reclaimPolicy: Delete
 volumeBindingMode: Immediate

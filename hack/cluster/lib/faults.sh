@@ -19,6 +19,7 @@ resume_node() {
   start_containerd "$1"
   await_containerd "$1"
   start_node "$1"
+  if has_snapshots; then start_node_driver "$1"; fi
 }
 
 cgroup_processes() {

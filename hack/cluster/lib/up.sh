@@ -46,7 +46,7 @@ healthy() {
     for name in containerd kubelet kube-proxy; do running "$node-$name" || return 1; done
     linked "$node" || return 1
   done
-  [[ -e $KUBECONFIG_ADMIN ]] && guarded && api_ready && coredns_ready && [[ -z $(unready_nodes) ]]
+  snapshots_healthy && [[ -e $KUBECONFIG_ADMIN ]] && guarded && api_ready && coredns_ready && [[ -z $(unready_nodes) ]]
 }
 
 # A node counts from what its present kubelet has reported: after a restart the API server still shows what was.
@@ -95,6 +95,7 @@ start_everything() {
   start_grow_volumes
   await 60 no_unready_nodes ||
     die "nodes don't get ready: $(unready_nodes | xargs);$(last_error "$(unready_nodes | head -n 1)") (cluster logs NODE-kubelet)"
+  if has_snapshots; then start_snapshots; fi
   await 30 coredns_ready || die "CoreDNS doesn't get ready (cluster logs coredns)"
   await 30 default_account || die "the default service account doesn't appear (cluster logs kube-controller-manager)"
   cp -p "$UPM_STATE/admin.kubeconfig" "$KUBECONFIG_ADMIN.tmp"
