@@ -295,7 +295,7 @@ spec:
                       items:
                         type: string
                       type: array
-                    description: "Capabilities by mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck and onlineUpgrade. The empty key is for a set without a mode."
+                    description: "Capabilities by mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck, onlineUpgrade and snapshots. The empty key is for a set without a mode."
                     type: object
                   databaseName:
                     description: Names that a Database may have. Absent if any is allowed.

@@ -70,6 +70,11 @@ spec:
               skipMissing:
                 description: "Skips the tables and schemas that didn't exist at the target, and names them in the result."
                 type: boolean
+              snapshot:
+                description: "Snapshot between the backup and the target, from which the temporary set starts if it can."
+                maxLength: 63
+                minLength: 1
+                type: string
               source:
                 description: "Instead of backup: the location of one in the set's BackupStore."
                 maxLength: 1024

@@ -197,6 +197,11 @@ spec:
                     required:
                     - name
                     type: object
+                  snapshot:
+                    description: "Backup with the action volume-snapshot, from which the data volume is created. With a backup or a source and the parameter until, it replaces the download if it can."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                   store:
                     description: "BackupStore in the same namespace, which provides the endpoint and the Secret. Defaults to the Backup's store."
                     maxLength: 253

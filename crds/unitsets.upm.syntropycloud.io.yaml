@@ -50,6 +50,8 @@ spec:
     schema:
       openAPIV3Schema:
         properties:
+          clone:
+            type: boolean
           spec:
             properties:
               backup:
@@ -88,6 +90,28 @@ spec:
                     maxLength: 200
                     minLength: 1
                     type: string
+                  snapshots:
+                    description: "Also takes snapshots of the data volume, from which restores start faster. Write {} for the defaults."
+                    properties:
+                      className:
+                        description: VolumeSnapshotClass. Defaults to that of the volume's driver.
+                        maxLength: 253
+                        minLength: 1
+                        type: string
+                      keepFor:
+                        description: "How long they are kept, in hours, days or weeks. Defaults to 1d."
+                        maxLength: 16
+                        minLength: 1
+                        type: string
+                      schedule:
+                        description: "When snapshots are taken, in cron format. Defaults to once an hour."
+                        maxLength: 200
+                        minLength: 1
+                        type: string
+                      verify:
+                        description: "If true, each snapshot gets a test restore."
+                        type: boolean
+                    type: object
                   store:
                     description: BackupStore in the same namespace.
                     maxLength: 253
@@ -2622,6 +2646,11 @@ spec:
                     required:
                     - name
                     type: object
+                  snapshot:
+                    description: "Backup with the action volume-snapshot, from which the data volume is created. With a backup or a source and the parameter until, it replaces the download if it can."
+                    maxLength: 253
+                    minLength: 1
+                    type: string
                   store:
                     description: "BackupStore in the same namespace, which provides the endpoint and the Secret. Defaults to the Backup's store."
                     maxLength: 253
@@ -3571,6 +3600,8 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
             default:
               observedGeneration: -1
+          upgradeCopy:
+            type: boolean
         type: object
         x-kubernetes-validations:
         - message: "metadata.name must start with a letter and contain only lower-case letters, digits and dashes: Service names are derived from it"

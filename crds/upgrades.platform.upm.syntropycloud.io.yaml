@@ -232,6 +232,9 @@ spec:
               since:
                 description: When this phase began.
                 type: string
+              snapshot:
+                description: "Later snapshot from which the copy of a rehearsal starts, if it can."
+                type: string
               writer:
                 description: UnitSet that takes the writes. It is recorded before that set accepts them.
                 type: string

@@ -39,6 +39,13 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get, list, watch]
+  # Takes snapshots for Backups and Clones, if these CRDs are installed. A VolumeSnapshotContent passes one to another namespace.
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshots, volumesnapshotcontents]
+    verbs: [get, list, create, patch, delete]
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshotclasses]
+    verbs: [list]
   # Writes <unit>-agent-tls and watches those Secrets by label. Writes generated passwords, certificates and connection Secrets.
   # Reads the Secrets that UnitSets and topologies name. RBAC can't select
   # by label or by names unknown in advance, so this covers all Secrets. The runtime never deletes one.

@@ -8,6 +8,7 @@ import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.Controller;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
+import io.upm.api.Clone;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.Recovery;
@@ -18,6 +19,7 @@ import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.backup.StoreReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
+import io.upm.runtime.clone.CloneReconciler;
 import io.upm.runtime.kube.Events;
 import io.upm.runtime.kube.Informers;
 import io.upm.runtime.kube.LeanCloner;
@@ -134,6 +136,9 @@ final class Controllers implements AutoCloseable {
         if (ServedKinds.isServed(client, Recovery.class)) {
           reconcilers.recoveries().ifPresent(recoveries -> register(recoveries, settings(scope)));
         }
+        if (ServedKinds.isServed(client, Clone.class)) {
+          reconcilers.clones().ifPresent(clones -> register(clones, settings(scope)));
+        }
         if (ServedKinds.isServed(client, Upgrade.class)) {
           reconcilers.upgrades().ifPresent(upgrades -> register(upgrades, settings(scope)));
         }
@@ -174,8 +179,8 @@ final class Controllers implements AutoCloseable {
   }
 
   /**
-   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades and Plugins
-   * are optional.
+   * One reconciler for each kind. Those of Projects, BackupStores, Recoveries, Upgrades, Clones and
+   * Plugins are optional.
    */
   record Reconcilers(
       UnitSetReconciler unitSets,
@@ -187,6 +192,7 @@ final class Controllers implements AutoCloseable {
       Optional<StoreReconciler> stores,
       Optional<RecoveryReconciler> recoveries,
       Optional<UpgradeReconciler> upgrades,
+      Optional<CloneReconciler> clones,
       DatabaseReconciler databases,
       DatabaseUserReconciler users,
       Optional<PluginReconciler> plugins) {}

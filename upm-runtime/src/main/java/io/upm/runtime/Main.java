@@ -21,6 +21,7 @@ import io.upm.runtime.backup.BackupReconciler;
 import io.upm.runtime.backup.ScheduleReconciler;
 import io.upm.runtime.backup.StoreReconciler;
 import io.upm.runtime.call.GrpcCallReconciler;
+import io.upm.runtime.clone.CloneReconciler;
 import io.upm.runtime.engine.ImageOverrides;
 import io.upm.runtime.engine.PluginDirectory;
 import io.upm.runtime.engine.ServedEngines;
@@ -170,6 +171,7 @@ public final class Main {
                         Optional.of(
                             new UpgradeReconciler(
                                 environment(client, "upgrade"), plugins, objects)),
+                        Optional.of(new CloneReconciler(environment(client, "clone"), plugins)),
                         new DatabaseReconciler(
                             environment(client, "database"), plugins, units.index(), objects),
                         new DatabaseUserReconciler(

@@ -126,6 +126,7 @@ final class RunningControllers implements AutoCloseable {
                         backups)),
                 /* recoveries= */ Optional.empty(),
                 /* upgrades= */ Optional.empty(),
+                /* clones= */ Optional.empty(),
                 new DatabaseReconciler(
                     environment(client, "database", metrics),
                     engine,

@@ -104,6 +104,7 @@ final class RunningPlugins implements AutoCloseable {
                 /* stores= */ Optional.empty(),
                 /* recoveries= */ Optional.empty(),
                 /* upgrades= */ Optional.empty(),
+                /* clones= */ Optional.empty(),
                 new DatabaseReconciler(
                     RunningControllers.environment(client, "database", metrics),
                     plugins,

@@ -38,6 +38,7 @@ import io.upm.agent.scrape.FullVolumes;
 import io.upm.agent.scrape.VolumeLevels;
 import io.upm.agent.scrape.VolumeScraper;
 import io.upm.agent.scrape.VolumeUsage;
+import io.upm.agent.state.CopiedVolume;
 import io.upm.agent.state.StateDirectory;
 import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.EngineTargetCache;
@@ -212,6 +213,11 @@ public final class Agent implements AutoCloseable {
                     "cannot find the data volume: there is no instance document at %s"
                         .formatted(settings.files().instance())));
     state.create();
+    Optional<String> origin = document.flatMap(parsed -> parsed.document().volumeOrigin());
+    if (origin.isPresent()) {
+      new CopiedVolume(state.data()).setAside(origin.get());
+      state.create();
+    }
     Files.createDirectories(settings.files().run());
     var agent = new Agent(settings, identity, mounted, state);
     agent.startComponents(document);

@@ -3,6 +3,7 @@ package io.upm.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -69,9 +70,45 @@ public record BackupSpec(
                 + " backup is cancelled.")
         @Nullable Boolean discard) {
 
+  private static final String SNAPSHOT_ACTION = "volume-snapshot";
+  private static final String SNAPSHOT_CLASS = "className";
+
   /** Whether the user asked to delete the backup. */
   public boolean discarded() {
     return Boolean.TRUE.equals(discard);
+  }
+
+  /** Whether it is a snapshot of the data volume, and has nothing in a bucket. */
+  public boolean takesSnapshot() {
+    return SNAPSHOT_ACTION.equals(action);
+  }
+
+  /** Returns the VolumeSnapshotClass that a snapshot's parameters name. */
+  public Optional<String> snapshotClass() {
+    return Optional.ofNullable(parameters).map(all -> all.path(SNAPSHOT_CLASS).textValue());
+  }
+
+  /** Returns the spec of a snapshot of a set, which one of its Units takes. */
+  public static BackupSpec snapshotOf(
+      UnitSet set, @Nullable String unit, @Nullable VerifySpec verify) {
+    JsonNode parameters =
+        Optional.ofNullable(set.getSpec().backup())
+            .map(SetBackupSpec::snapshots)
+            .map(SetBackupSpec.SnapshotsSpec::className)
+            .map(name -> JsonNodeFactory.instance.objectNode().put(SNAPSHOT_CLASS, name))
+            .orElse(null);
+    return new BackupSpec(
+        unit == null ? set.getMetadata().getName() : null,
+        unit,
+        set.getSpec().type(),
+        SNAPSHOT_ACTION,
+        /* store= */ null,
+        parameters,
+        /* secretRef= */ null,
+        /* deadlineSeconds= */ null,
+        /* retries= */ null,
+        verify,
+        /* discard= */ null);
   }
 
   public Optional<Duration> deadline() {

@@ -34,7 +34,7 @@ public record EngineTraits(
         @Nullable NameRule userName,
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
         @JsonPropertyDescription(
-            "Capabilities by mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck and onlineUpgrade. The empty key is for a set without a mode.")
+            "Capabilities by mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck, onlineUpgrade and snapshots. The empty key is for a set without a mode.")
         Map<String, List<String>> capabilities,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         @JsonPropertyDescription("True if the plugin can't rotate passwords.")

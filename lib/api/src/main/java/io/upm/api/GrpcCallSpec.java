@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.crd.generator.annotation.PreserveUnknownFields;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
@@ -182,5 +183,21 @@ public record GrpcCallSpec(
     return parameters == null || parameters.isNull()
         ? JsonNodeFactory.instance.objectNode()
         : parameters;
+  }
+
+  /** Returns this restore for a unit that runs, and whose data it replaces. */
+  public GrpcCallSpec overwriting() {
+    return new GrpcCallSpec(
+            targetUnit,
+            type,
+            action,
+            parameterTree().<ObjectNode>deepCopy().put("overwrite", "true"),
+            secretRef,
+            ttlSecondsAfterFinished,
+            deadlineSeconds,
+            retries,
+            cancel,
+            /* stopEngine= */ true)
+        .withStore(store);
   }
 }

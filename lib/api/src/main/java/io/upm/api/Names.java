@@ -413,6 +413,18 @@ public final class Names {
   /** Version of the kind SharedPodTemplate. */
   public static final String TEMPLATE_VERSION = "v1alpha1";
 
+  /** The version of the kind Clone, in {@link #PLATFORM_GROUP}. */
+  public static final String CLONE_VERSION = "v1alpha1";
+
+  /** The UID of the Clone that an object was created for. */
+  public static final String LABEL_CLONE = "upm.io/clone";
+
+  /** Holds a Clone while it has temporary objects, which may be in another namespace. */
+  public static final String FINALIZER_CLONE = "upm.syntropycloud.io/clone";
+
+  /** On a PVC, the UID of the VolumeSnapshot that UPM has created it from. */
+  public static final String ANNOTATION_VOLUME_ORIGIN = "upm.io/volume-origin";
+
   private Names() {}
 
   public static String unit(String set, int ordinal) {
@@ -540,6 +552,11 @@ public final class Names {
   /** Returns the name of the BackupSchedule that archives a set's logs. */
   public static String logSchedule(String set) {
     return schedulePrefix(set) + "-logs";
+  }
+
+  /** Returns the name of the BackupSchedule of a set's snapshots. */
+  public static String snapshotSchedule(String set) {
+    return schedulePrefix(set) + "-snap";
   }
 
   /** The name of a schedule has at most 50 characters, as that of a set does. */

@@ -79,7 +79,11 @@ public record RecoverySpec(
     @JsonPropertyDescription(
             "Waits in the phase Inspecting after the restore, so that you can query the temporary set."
                 + " Then a later spec.until moves it forward, and false loads the data.")
-        @Nullable Boolean inspect) {
+        @Nullable Boolean inspect,
+    @Size(min = 1, max = 63)
+        @JsonPropertyDescription(
+            "Snapshot between the backup and the target, from which the temporary set starts if it can.")
+        @Nullable String snapshot) {
 
   public static final int MAX_NAMES = 1000;
 
@@ -105,7 +109,8 @@ public record RecoverySpec(
         source,
         history,
         version,
-        /* inspect= */ true);
+        /* inspect= */ true,
+        /* snapshot= */ null);
   }
 
   /** Whether the user has yet to release the load. */

@@ -36,9 +36,45 @@ public record RestoreFromSpec(
         @JsonPropertyDescription(
             "BackupStore in the same namespace, which provides the endpoint and the Secret."
                 + " Defaults to the Backup's store.")
-        @Nullable String store) {
+        @Nullable String store,
+    @Size(min = 1, max = 253)
+        @JsonPropertyDescription(
+            "Backup with the action volume-snapshot, from which the data volume is created. With a backup or a source and the parameter until, it replaces the download if it can.")
+        @Nullable String snapshot) {
   private static final String RESTORE = "restore";
+  private static final String SNAPSHOT_ACTION = "restore-volume-snapshot";
   private static final int RETRIES = 3;
+
+  /** Restores from a bucket. */
+  public RestoreFromSpec(
+      @Nullable String backup,
+      @Nullable String action,
+      @Nullable JsonNode parameters,
+      GrpcCallSpec.@Nullable SecretReference secretRef,
+      @Nullable String store) {
+    this(backup, action, parameters, secretRef, store, /* snapshot= */ null);
+  }
+
+  /** Restores a snapshot alone. */
+  public static RestoreFromSpec ofSnapshot(String snapshot, @Nullable JsonNode parameters) {
+    return new RestoreFromSpec(
+        /* backup= */ null,
+        /* action= */ null,
+        parameters,
+        /* secretRef= */ null,
+        /* store= */ null,
+        snapshot);
+  }
+
+  /** Returns the same restore, which starts from a snapshot if it can. */
+  public RestoreFromSpec withSnapshot(@Nullable String name) {
+    return new RestoreFromSpec(backup, action, parameters, secretRef, store, name);
+  }
+
+  /** Whether nothing can be restored without the snapshot. */
+  public boolean needsSnapshot() {
+    return snapshot != null && backup == null && !parameterTree().has("source");
+  }
 
   /**
    * Returns the name of the action.
@@ -49,6 +85,14 @@ public record RestoreFromSpec(
     if (action != null) {
       return action;
     }
+    if (needsSnapshot()) {
+      return SNAPSHOT_ACTION;
+    }
+    return defaultAction(restoreActions);
+  }
+
+  /** Returns the action that restores from a bucket, unless another one is named. */
+  public static String defaultAction(Set<String> restoreActions) {
     return restoreActions.size() == 1 ? restoreActions.iterator().next() : RESTORE;
   }
 

@@ -48,7 +48,27 @@ public record SetBackupSpec(
     @Size(min = 1, max = 32)
         @JsonPropertyDescription(
             "Which standbys may follow this set, and so fence it. Authenticated (the default) requires the key of an encrypted store. Any also accepts the records of a standby or source without encryption. None refuses all standbys.")
-        @Nullable String allowStandbys) {
+        @Nullable String allowStandbys,
+    @JsonPropertyDescription(
+            "Also takes snapshots of the data volume, from which restores start faster. Write {} for the defaults.")
+        @Nullable SnapshotsSpec snapshots) {
+  /** The scheduled snapshots of a UnitSet. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record SnapshotsSpec(
+      @Size(min = 1, max = 200)
+          @JsonPropertyDescription(
+              "When snapshots are taken, in cron format. Defaults to once an hour.")
+          @Nullable String schedule,
+      @Size(min = 1, max = 16)
+          @JsonPropertyDescription(
+              "How long they are kept, in hours, days or weeks. Defaults to 1d.")
+          @Nullable String keepFor,
+      @Size(min = 1, max = 253)
+          @JsonPropertyDescription("VolumeSnapshotClass. Defaults to that of the volume's driver.")
+          @Nullable String className,
+      @JsonPropertyDescription("If true, each snapshot gets a test restore.")
+          @Nullable Boolean verify) {}
+
   /** The value of logSchedule with which the agents archive logs by themselves. */
   public static final String CONTINUOUS = "continuous";
 
@@ -56,7 +76,7 @@ public record SetBackupSpec(
 
   /** Returns the defaults for a store. */
   public static SetBackupSpec in(String store) {
-    return new SetBackupSpec(store, null, null, null, null, null, null, null, null, null);
+    return new SetBackupSpec(store, null, null, null, null, null, null, null, null, null, null);
   }
 
   public boolean archivesLogs() {

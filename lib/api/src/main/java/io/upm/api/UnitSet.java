@@ -115,4 +115,14 @@ public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> imple
   protected @Nullable UnitSetStatus initStatus() {
     return null;
   }
+
+  /** Whether a Clone has created it. */
+  public boolean isClone() {
+    return getMetadata().getLabels().containsKey(Names.LABEL_CLONE);
+  }
+
+  /** Whether it is the copy that an Upgrade has created. */
+  public boolean isUpgradeCopy() {
+    return getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE);
+  }
 }

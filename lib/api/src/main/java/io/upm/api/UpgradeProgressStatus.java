@@ -33,6 +33,8 @@ public record UpgradeProgressStatus(
     @JsonPropertyDescription("Backup that the copy is restored from.") @Nullable String backup,
     @JsonPropertyDescription("Position in the log up to which the copy is restored.")
         @Nullable String restoreTarget,
+    @JsonPropertyDescription("Later snapshot from which the copy of a rehearsal starts, if it can.")
+        @Nullable String snapshot,
     @JsonPropertyDescription("The plugin's record of that position.") @Nullable String position,
     @JsonPropertyDescription("Values that the set's spec.parameters need before an online upgrade.")
         Map<String, String> requiredParameters,
@@ -169,6 +171,7 @@ public record UpgradeProgressStatus(
         null,
         null,
         null,
+        null,
         Map.of(),
         List.of(),
         List.of(),
@@ -196,6 +199,7 @@ public record UpgradeProgressStatus(
         draft.fromVersion,
         draft.backup,
         draft.restoreTarget,
+        draft.snapshot,
         draft.position,
         draft.requiredParameters,
         draft.obstacles,
@@ -221,6 +225,7 @@ public record UpgradeProgressStatus(
     public @Nullable String fromVersion;
     public @Nullable String backup;
     public @Nullable String restoreTarget;
+    public @Nullable String snapshot;
     public @Nullable String position;
     public Map<String, String> requiredParameters;
     public List<String> obstacles;
@@ -244,6 +249,7 @@ public record UpgradeProgressStatus(
       fromVersion = from.fromVersion;
       backup = from.backup;
       restoreTarget = from.restoreTarget;
+      snapshot = from.snapshot;
       position = from.position;
       requiredParameters = from.requiredParameters;
       obstacles = from.obstacles;

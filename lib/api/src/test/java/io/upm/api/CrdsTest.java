@@ -116,6 +116,7 @@ class CrdsTest {
         SharedPodTemplate.class,
         Recovery.class,
         Upgrade.class,
+        Clone.class,
         EngineResource.class);
   }
 

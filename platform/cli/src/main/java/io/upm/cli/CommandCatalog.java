@@ -3,6 +3,7 @@ package io.upm.cli;
 import io.upm.cli.author.AssembleCommand;
 import io.upm.cli.backup.BackupCommand;
 import io.upm.cli.backup.BackupsCommand;
+import io.upm.cli.backup.CloneCommand;
 import io.upm.cli.backup.CoverageCommand;
 import io.upm.cli.backup.RecoverCommand;
 import io.upm.cli.backup.RecoveryCommand;
@@ -130,6 +131,7 @@ final class CommandCatalog {
                   new Entry("backups", BackupsCommand.class, "List the backups in a bucket"),
                   new Entry("coverage", CoverageCommand.class, "Show which sets lack good backups"),
                   new Entry("restore", RestoreCommand.class, "Create a set from a backup"),
+                  new Entry("clone", CloneCommand.class, "Copy a set for development or tests"),
                   new Entry("recover", RecoverCommand.class, "Undo an accident in a running set"),
                   new Entry("recovery", RecoveryCommand.class, "Move, load or cancel a recovery"),
                   new Entry(

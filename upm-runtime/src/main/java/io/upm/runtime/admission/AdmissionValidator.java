@@ -8,6 +8,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupScheduleSpec;
 import io.upm.api.BackupSpec;
+import io.upm.api.Clone;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -24,6 +25,7 @@ import io.upm.runtime.backup.BackupRules;
 import io.upm.runtime.backup.ScheduleRules;
 import io.upm.runtime.call.CallRules;
 import io.upm.runtime.call.StoreCalls;
+import io.upm.runtime.clone.CloneSpecRules;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
@@ -235,6 +237,15 @@ public final class AdmissionValidator {
       case "Database" -> checkProvisioned(request, Database.class, old, ProvisionRules::check);
       case "DatabaseUser" ->
           checkProvisioned(request, DatabaseUser.class, old, ProvisionRules::check);
+      case "Clone" ->
+          newProblems(
+              object,
+              old,
+              Clone.class,
+              one -> {
+                fillNameAndNamespace(one.getMetadata(), request);
+                return new CloneSpecRules(one).check(Instant.now()).stream();
+              });
       case "SharedPodTemplate" ->
           PodRules.check(serialization.convertValue(object, SharedPodTemplate.class).getSpec());
       case "Plugin" ->

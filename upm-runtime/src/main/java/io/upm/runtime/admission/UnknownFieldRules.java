@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
+import io.upm.api.Clone;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -41,6 +42,7 @@ final class UnknownFieldRules {
           SharedPodTemplate.class,
           Recovery.class,
           Upgrade.class,
+          Clone.class,
           Plugin.class);
 
   private UnknownFieldRules() {}

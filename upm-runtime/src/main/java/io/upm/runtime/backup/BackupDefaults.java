@@ -46,7 +46,8 @@ public final class BackupDefaults {
                     : backup.logSchedule(),
                 backup.verify(),
                 backup.fullEvery(),
-                backup.allowStandbys()))
+                backup.allowStandbys(),
+                backup.snapshots()))
         .map(filled -> set.copyWith(spec.toBuilder().backup(filled).build()))
         .orElse(set);
   }

@@ -83,6 +83,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
   private final Applier applier;
   private final StatusWriter<BackupStatus, Backup> statuses;
   private final TestRestores testRestores;
+  private final SnapshotBackups snapshots;
   private volatile @Nullable IndexerResourceCache<Backup> backups;
   private volatile boolean stopping;
 
@@ -112,6 +113,7 @@ public final class BackupReconciler implements Reconciler<Backup> {
                 BackupStatus::finished)
             .withOptimisticLock();
     this.testRestores = new TestRestores(environment, engines, applier, this::backupsIn);
+    this.snapshots = new SnapshotBackups(client, applier, engines);
   }
 
   /** Returns a namespace's Backups from the cache. */
@@ -174,12 +176,16 @@ public final class BackupReconciler implements Reconciler<Backup> {
     }
     BackupDecision decision = DecideBackup.decide(view);
     act(view, decision);
-    return decision.step() == BackupDecision.Step.DELETE
-        ? UpdateControl.noUpdate()
-        : writeStatus(
-            backup,
-            withVolumeAge(backup, BackupReport.status(view, decision)),
-            decision.recheck().or(() -> untilCleanup));
+    if (decision.step() == BackupDecision.Step.DELETE) {
+      return UpdateControl.noUpdate();
+    }
+    BackupStatus status = BackupReport.status(view, decision);
+    Optional<Duration> recheck = decision.recheck().or(() -> untilCleanup);
+    if (backup.getSpec().takesSnapshot()) {
+      status = snapshots.advance(backup, status, view.now());
+      recheck = SnapshotBackups.recheck(backup, status, view.now());
+    }
+    return writeStatus(backup, withVolumeAge(backup, status), recheck);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.upm.runtime.backup;
 
 import io.fabric8.kubernetes.api.model.Condition;
+import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.api.ConditionTypes;
@@ -12,6 +13,7 @@ import io.upm.api.UnitStatus.WaitingFor;
 import io.upm.runtime.backup.BackupDecision.Blocker;
 import io.upm.runtime.backup.BackupView.Candidate;
 import io.upm.spi.action.BackupDescriptor;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +104,7 @@ final class BackupReport {
         callStatus.map(GrpcCallStatus::progress).orElse(last == null ? null : last.progress()),
         waiting(),
         null,
-        conditions());
+        conditions(view.backup(), decision.phase(), decision.message(), view.now()));
   }
 
   /** Returns the Unit's engine version at the time of the backup. */
@@ -153,18 +155,14 @@ final class BackupReport {
   }
 
   /** Like a Job, a Backup has no conditions until it has finished. */
-  private List<Condition> conditions() {
-    if (!decision.phase().isOver()) {
+  static List<Condition> conditions(Backup backup, Phase phase, String message, Instant now) {
+    if (!phase.isOver()) {
       return List.of();
     }
     DesiredCondition end =
-        decision.phase() == Phase.FAILED
-            ? DesiredCondition.is(FAILED, "Failed", decision.message())
-            : DesiredCondition.is(COMPLETE, "Succeeded", decision.message());
-    return Conditions.merge(
-        last == null ? null : last.conditions(),
-        List.of(end),
-        view.backup().getMetadata().getGeneration(),
-        view.now());
+        phase == Phase.FAILED
+            ? DesiredCondition.is(FAILED, "Failed", message)
+            : DesiredCondition.is(COMPLETE, "Succeeded", message);
+    return Conditions.merge(List.of(), List.of(end), backup.getMetadata().getGeneration(), now);
   }
 }

@@ -49,6 +49,7 @@ public final class BackupRules {
   private static List<Problem> checkAction(Engine engine, BackupSpec spec) {
     Set<String> backupActions = engine.backups().keySet();
     return backupActions.contains(spec.action())
+            || (spec.takesSnapshot() && engine.takesSnapshots())
         ? checkVerify(engine, spec)
         : List.of(
             new Problem(

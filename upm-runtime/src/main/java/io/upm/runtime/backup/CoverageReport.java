@@ -226,6 +226,9 @@ final class CoverageReport {
   /** Only its results show that a hand-written schedule takes logs, or dumps of one database. */
   private Content contentOf(BackupSchedule schedule) {
     String scheduleName = schedule.getMetadata().getName();
+    if (schedule.getSpec().backup().takesSnapshot()) {
+      return Content.SNAPSHOT;
+    }
     if (scheduleName.equals(Names.logSchedule(name))) {
       return Content.LOGS;
     }

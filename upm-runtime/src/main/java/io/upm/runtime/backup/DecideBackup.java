@@ -47,6 +47,10 @@ final class DecideBackup {
   static BackupDecision decide(BackupView view) {
     var decide = new DecideBackup(view);
     BackupStatus status = view.status();
+    if (decide.spec.takesSnapshot() && decide.spec.discarded()) {
+      return BackupDecision.of(
+          Step.DELETE, Phase.DISCARDING, "its VolumeSnapshot is deleted with it");
+    }
     if (status != null && status.finished()) {
       return decide.whenFinished(status);
     }

@@ -42,33 +42,38 @@ public final class ScheduleRules {
         .ifPresent(keepFor ->
             problems.add(
                 new Problem("spec.retention.keepFor", keepFor, TypedPeriod.advice(keepFor))));
-    parseSchedule(spec, now, problems);
+    parseSchedule(spec.schedule(), spec.zone(), now, problems);
     return problems;
   }
 
   /** Returns the parsed schedule, or empty if it is invalid. */
   static Optional<CronTimes> times(BackupScheduleSpec spec, Instant now) {
-    return parseSchedule(spec, now, new ArrayList<>());
+    return parseSchedule(spec.schedule(), spec.zone(), now, new ArrayList<>());
+  }
+
+  /** Returns the problems of {@code spec.schedule} and {@code spec.timeZone} with these values. */
+  public static List<Problem> checkCron(String cron, String zone, Instant now) {
+    var problems = new ArrayList<Problem>();
+    parseSchedule(cron, zone, now, problems);
+    return problems;
   }
 
   private static Optional<CronTimes> parseSchedule(
-      BackupScheduleSpec spec, Instant now, List<Problem> problems) {
-    Optional<ZoneId> zone = zone(spec.zone());
+      String cron, String zoneName, Instant now, List<Problem> problems) {
+    Optional<ZoneId> zone = zone(zoneName);
     if (zone.isEmpty()) {
       problems.add(
-          new Problem(
-              "spec.timeZone", spec.zone(), "an IANA time zone name, such as Europe/Berlin"));
+          new Problem("spec.timeZone", zoneName, "an IANA time zone name, such as Europe/Berlin"));
     }
     try {
-      CronTimes times = CronTimes.of(spec.schedule(), zone.orElse(ZoneId.of("Etc/UTC")));
+      CronTimes times = CronTimes.of(cron, zone.orElse(ZoneId.of("Etc/UTC")));
       if (times.next(now).isEmpty()) {
-        problems.add(
-            new Problem("spec.schedule", spec.schedule(), "a schedule that matches a future time"));
+        problems.add(new Problem("spec.schedule", cron, "a schedule that matches a future time"));
         return Optional.empty();
       }
       return zone.map(known -> times);
     } catch (IllegalArgumentException e) {
-      problems.add(new Problem("spec.schedule", spec.schedule(), ALLOWED));
+      problems.add(new Problem("spec.schedule", cron, ALLOWED));
       return Optional.empty();
     }
   }

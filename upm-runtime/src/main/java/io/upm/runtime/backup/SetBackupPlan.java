@@ -50,6 +50,7 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
   static final String MOUNT_PATH = BackupStoreSettings.MOUNT_PATH;
 
   private static final String DEFAULT_LOG_SCHEDULE = "*/5 * * * *";
+  private static final String DEFAULT_SNAPSHOT_RETENTION = "1d";
   private static final int RETRIES = 2;
   private static final int TARGET_DIGITS = 16;
 
@@ -170,9 +171,24 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
   /** The default's minute depends on the set's name, so that not all sets start at once. */
   BackupScheduleSpec fullBackups(String set) {
     String daily = "%d 2 * * *".formatted(Math.floorMod(set.hashCode(), 60));
-    VerifySpec verify =
-        Boolean.TRUE.equals(backup.verify()) ? new VerifySpec(List.of(), null, null) : null;
+    VerifySpec verify = verification(backup.verify());
     return schedule(set, Objects.requireNonNullElse(backup.schedule(), daily), action(), verify);
+  }
+
+  Optional<BackupScheduleSpec> snapshots(UnitSet set) {
+    String hourly =
+        "%d * * * *".formatted(Math.floorMod(Objects.hashCode(set.getMetadata().getName()), 60));
+    return Optional.ofNullable(backup.snapshots())
+        .map(snapshots ->
+            schedule(
+                Objects.requireNonNullElse(snapshots.schedule(), hourly),
+                TypedPeriod.normalize(
+                    Objects.requireNonNullElse(snapshots.keepFor(), DEFAULT_SNAPSHOT_RETENTION)),
+                BackupSpec.snapshotOf(set, /* unit= */ null, verification(snapshots.verify()))));
+  }
+
+  private static @Nullable VerifySpec verification(@Nullable Boolean verify) {
+    return Boolean.TRUE.equals(verify) ? new VerifySpec(List.of(), null, null) : null;
   }
 
   Optional<BackupScheduleSpec> logBackups(String set) {
@@ -182,15 +198,22 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
 
   private BackupScheduleSpec schedule(
       String set, String cron, String action, @Nullable VerifySpec verify) {
+    return schedule(
+        cron,
+        keepFor(),
+        backupSpec(set, action, fullEvery().filter(_ -> action.equals(action())), verify));
+  }
+
+  private BackupScheduleSpec schedule(String cron, String keepFor, BackupSpec template) {
     return new BackupScheduleSpec(
         cron.strip(),
         backup.timeZone(),
         spec.hibernate() || role.isStandby() ? Boolean.TRUE : null,
         null,
         null,
-        new RetentionSpec(null, keepFor()),
+        new RetentionSpec(null, keepFor),
         null,
-        backupSpec(set, action, fullEvery().filter(_ -> action.equals(action())), verify));
+        template);
   }
 
   BackupSpec backupSpec(
@@ -273,6 +296,9 @@ record SetBackupPlan(UnitSetSpec spec, SetBackupSpec backup, Engine engine, Stan
         .filter(_ -> backup.archivesLogs() && continuousProfile().isPresent())
         .flatMap(logs -> supersede(set, logs, rolledOut))
         .ifPresent(schedules::add);
+    snapshots(set)
+        .ifPresent(
+            one -> schedules.add(object(set, Names.snapshotSchedule(name), one, Optional.empty())));
     return schedules;
   }
 

@@ -1,6 +1,7 @@
 package io.upm.runtime.backup;
 
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
 import io.upm.records.time.TypedPeriod;
 import io.upm.runtime.call.StoreCalls;
@@ -30,8 +31,12 @@ public final class SetBackupRules {
     return Stream.concat(
             Stream.of(StandbyRules.check(spec, engine)),
             SetBackupPlan.of(spec, engine).stream()
-                .flatMap(
-                    plan -> Stream.of(checkAction(plan), checkTimes(plan), checkOwnSettings(plan))))
+                .flatMap(plan ->
+                    Stream.of(
+                        checkAction(plan),
+                        checkTimes(plan),
+                        checkSnapshots(plan),
+                        checkOwnSettings(plan))))
         .flatMap(List::stream)
         .toList();
   }
@@ -118,6 +123,28 @@ public final class SetBackupRules {
             problems.add(
                 new Problem("spec.backup.logSchedule", problem.value(), problem.allowed())));
     return problems;
+  }
+
+  private static List<Problem> checkSnapshots(SetBackupPlan plan) {
+    if (plan.backup().snapshots() != null && !plan.engine().takesSnapshots()) {
+      return List.of(
+          new Problem(
+              "spec.backup.snapshots",
+              "...",
+              "remove it, because the plugin for %s takes no snapshots"
+                  .formatted(plan.spec().type())));
+    }
+    var set = new UnitSet();
+    set.setSpec(plan.spec());
+    return plan.snapshots(set).stream()
+        .flatMap(schedule -> ScheduleRules.checkTimes(schedule, Instant.EPOCH).stream())
+        .filter(problem -> !problem.field().equals("spec.timeZone"))
+        .map(problem ->
+            new Problem(
+                problem.field().replaceFirst("^spec\\.(retention\\.)?", "spec.backup.snapshots."),
+                problem.value(),
+                problem.allowed()))
+        .toList();
   }
 
   /** A set that configures log archiving by itself would get two values for a variable. */

@@ -51,15 +51,22 @@ public record TemporarySet(
    * and is deleted with its volumes.
    */
   public static UnitSetSpec specLike(UnitSetSpec original) {
-    ObjectNode fields =
-        SpecFields.keptBy(SpecFields.Purpose.TEST_RESTORE, JSON.valueToTree(original))
-            .put("units", 1);
+    return singleUnit(SpecFields.Purpose.TEST_RESTORE, original, RecoveryActions.TEMPORARY_SERVER);
+  }
+
+  /**
+   * Returns the spec of one unit that is deleted with its volumes.
+   *
+   * @param setting the variable that tells the plugin what the server is for
+   */
+  public static UnitSetSpec singleUnit(
+      SpecFields.Purpose purpose, UnitSetSpec original, String setting) {
+    ObjectNode fields = SpecFields.keptBy(purpose, JSON.valueToTree(original)).put("units", 1);
     fields
         .withArrayProperty("env")
-        .removeIf(
-            variable -> variable.path("name").asText().equals(RecoveryActions.TEMPORARY_SERVER))
+        .removeIf(variable -> variable.path("name").asText().equals(setting))
         .addObject()
-        .put("name", RecoveryActions.TEMPORARY_SERVER)
+        .put("name", setting)
         .put("value", "true");
     // The effective spec lists its volumes, which excludes their short form.
     return JSON

@@ -34,7 +34,7 @@ record TestRestoreLogs(KubernetesClient client, Applier applier) {
    */
   Optional<String> findTarget(Backup backup, UnitSet set, Engine engine) {
     // The logs of a set that an online upgrade has fenced don't lead to the present.
-    if (set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)
+    if (set.isUpgradeCopy()
         || set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_WRITES_MOVED_TO)) {
       return Optional.of("");
     }

@@ -80,7 +80,10 @@ final class TestRestoreObjects {
         .version(Objects.requireNonNullElse(status.engineVersion(), original.version()))
         .resources(verify.resources() == null ? original.resources() : verify.resources())
         .storages(original.storages().stream().map(storage -> sized(storage, verify)).toList())
-        .restoreFrom(new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
+        .restoreFrom(
+            backup.getSpec().takesSnapshot()
+                ? RestoreFromSpec.ofSnapshot(backup.getMetadata().getName(), /* parameters= */ null)
+                : new RestoreFromSpec(backup.getMetadata().getName(), null, null, null, null))
         .build();
   }
 

@@ -6,6 +6,7 @@ import io.upm.host.archive.PluginKey;
 import io.upm.spi.Problem;
 import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.ProvisionDescriptor.Subject;
+import io.upm.spi.capability.SnapshotCapability;
 import io.upm.spi.config.ConfigInput;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -312,5 +313,10 @@ public interface Engine {
   /** Returns the modes in which a set can be a standby, or have one. */
   default List<String> standbyModes() {
     return descriptor().modes().stream().map(Mode::name).filter(this::supportsStandby).toList();
+  }
+
+  /** Whether its volumes can be backed up and restored as snapshots. */
+  default boolean takesSnapshots() {
+    return !actionParameters(SnapshotCapability.TAKE_ACTION).isEmpty();
   }
 }

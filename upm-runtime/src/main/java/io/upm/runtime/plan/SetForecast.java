@@ -322,6 +322,7 @@ public final class SetForecast {
             Optional.empty(),
             NO_AGENT,
             Optional.empty(),
+            /* snapshot= */ Optional.empty(),
             /* copies= */ List.of(),
             input.view().now()));
   }

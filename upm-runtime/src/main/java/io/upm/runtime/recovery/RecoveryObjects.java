@@ -82,7 +82,8 @@ record RecoveryObjects(Recovery recovery) {
                         /* action= */ null,
                         parameters,
                         /* secretRef= */ null,
-                        spec.backup() == null ? spec.store() : null))
+                        spec.backup() == null ? spec.store() : null,
+                        spec.holdsLoad() ? null : spec.snapshot()))
                 .build());
     return set;
   }

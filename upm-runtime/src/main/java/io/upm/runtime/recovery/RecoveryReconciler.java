@@ -17,6 +17,7 @@ import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SavedOutcome;
 import io.upm.runtime.kube.StatusWriter;
 import io.upm.runtime.steps.Finalizers;
+import io.upm.runtime.steps.PollInterval;
 import io.upm.runtime.steps.Write;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,12 +38,6 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
   static final String FIELD_MANAGER = "upm-recovery";
 
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryReconciler.class);
-
-  private static final long MIN_POLL_MILLIS = 120;
-  private static final long MAX_POLL_MILLIS = 10_000;
-
-  /** Polling prolongs a phase by at most one part in this many. */
-  private static final int POLLS_PER_PHASE_AGE = 40;
 
   private final ReconcilerEnvironment environment;
   private final KubernetesClient client;
@@ -106,9 +101,7 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
     if (RecoveryObservation.statusOf(recovery, now).phase() != next.phase()) {
       return Duration.ZERO;
     }
-    long age = Duration.between(Instant.parse(next.since()), now).toMillis();
-    return Duration.ofMillis(
-        Math.clamp(age / POLLS_PER_PHASE_AGE, MIN_POLL_MILLIS, MAX_POLL_MILLIS));
+    return PollInterval.after(Instant.parse(next.since()), now);
   }
 
   private RecoveryStatus act(RecoveryObservation observed, RecoveryDecision decision) {

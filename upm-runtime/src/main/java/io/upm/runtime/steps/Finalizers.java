@@ -14,8 +14,9 @@ public final class Finalizers {
     return replace(client, object, Stream.concat(object.getFinalizers().stream(), Stream.of(name)));
   }
 
-  public static void remove(KubernetesClient client, HasMetadata object, String name) {
-    replace(client, object, object.getFinalizers().stream().filter(one -> !one.equals(name)));
+  public static <T extends HasMetadata> T remove(KubernetesClient client, T object, String name) {
+    return replace(
+        client, object, object.getFinalizers().stream().filter(one -> !one.equals(name)));
   }
 
   private static <T extends HasMetadata> T replace(

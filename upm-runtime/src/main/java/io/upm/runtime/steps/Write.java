@@ -1,11 +1,14 @@
 package io.upm.runtime.steps;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.upm.runtime.kube.Applier;
+import io.upm.runtime.kube.MetadataPatch;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,6 +22,10 @@ public record Write(Verb verb, HasMetadata object) {
     CREATE,
     UPDATE,
     CANCEL,
+    /**
+     * Stores the annotations and owners of an object that was read, unless it has changed since.
+     */
+    MERGE_METADATA,
     DELETE
   }
 
@@ -36,6 +43,7 @@ public record Write(Verb verb, HasMetadata object) {
             client
                 .resource(object)
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
+        case MERGE_METADATA -> mergeMetadata(client);
         case DELETE -> client.resource(object).delete();
       }
       return Optional.empty();
@@ -48,5 +56,19 @@ public record Write(Verb verb, HasMetadata object) {
               .formatted(
                   describe(), e.getStatus() == null ? e.getMessage() : e.getStatus().getMessage()));
     }
+  }
+
+  private void mergeMetadata(KubernetesClient client) {
+    ObjectMeta metadata = object.getMetadata();
+    MetadataPatch.merge(
+        client,
+        object,
+        Map.of(
+            "resourceVersion",
+            metadata.getResourceVersion(),
+            "annotations",
+            metadata.getAnnotations(),
+            "ownerReferences",
+            metadata.getOwnerReferences()));
   }
 }

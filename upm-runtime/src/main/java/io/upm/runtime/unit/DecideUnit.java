@@ -148,14 +148,20 @@ public final class DecideUnit {
   }
 
   private UnitDecision onValidSpec(UnitRules.Verdict.Valid valid) {
+    boolean hadData = LostData.mustNotStartEmpty(view, valid);
+    Optional<Awaited> snapshot = VolumeOrigin.awaited(view, valid.subject().engine(), hadData);
+    if (snapshot.isPresent()) {
+      return changeNothing(List.of(), "no Pod is created: " + snapshot.get().predicate(), snapshot)
+          .withRecheckWithin(DATA_POLL_INTERVAL);
+    }
+    var origin = VolumeOrigin.of(view, valid.subject().engine(), hadData);
     DecidePod.Verdict verdict =
         DecidePod.decide(view, valid.subject().container(), PodRecipe.of(view, valid.subject()));
     Optional<InstanceDocument> stored = UnitDocuments.stored(view);
-    boolean hadData = LostData.mustNotStartEmpty(view, valid);
     InstanceDocument desired = desiredDocument(valid, verdict.step(), stored);
     InstanceDocument document =
         UnitDocuments.withRevision(
-            hadData ? desired.awaitingRestore() : desired,
+            origin.addTo(hadData ? desired.awaitingRestore() : desired),
             hadData,
             stored,
             agentRevision(),
@@ -167,7 +173,7 @@ public final class DecideUnit {
     }
     return UnitDecision.apply(
         UnitIds.annotate(view, configMap),
-        desiredClaims(),
+        desiredClaims().stream().map(origin::addTo).toList(),
         verdict.step(),
         attachment(document, verdict.step(), new Extras(view.engine(), verdict.restart())),
         agentStep(verdict.step()),

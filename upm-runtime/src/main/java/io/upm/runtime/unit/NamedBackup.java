@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Builds the restore call for the Backup that {@code restoreFrom} names. Has no side effects. */
-final class NamedBackup {
+public final class NamedBackup {
   private static final String CHOOSE_ANOTHER =
       "name another Backup in spec.restoreFrom of the UnitSet";
 
@@ -57,6 +57,11 @@ final class NamedBackup {
       return unusable(
           "is for engine \"%s\", but this Unit runs \"%s\"".formatted(spec.type(), type));
     }
+    if (spec.takesSnapshot()) {
+      return blocked(
+          "can't restore: Backup %s is a snapshot".formatted(from.backup()),
+          "delete the UnitSet with its volumes, and name the Backup in spec.restoreFrom.snapshot of a new one");
+    }
     BackupStatus status = backup.getStatus();
     if (spec.discarded()
         || backup.getMetadata().getDeletionTimestamp() != null
@@ -76,7 +81,7 @@ final class NamedBackup {
       return unusable(
           "is incremental and can't be restored by itself; its base is at %s".formatted(base));
     }
-    GrpcCallSpec call = call(spec, status.location(), unit);
+    GrpcCallSpec call = call(from, engine, spec, status.location(), unit);
     List<Problem> problems = ActionRules.check(engine, call);
     return problems.isEmpty()
         ? new Verdict.Restorable(call)
@@ -86,7 +91,8 @@ final class NamedBackup {
   }
 
   /** Uses the backup's parameters that the restore action accepts, overridden by the given ones. */
-  private GrpcCallSpec call(BackupSpec spec, String location, String unit) {
+  public static GrpcCallSpec call(
+      RestoreFromSpec from, Engine engine, BackupSpec spec, String location, String unit) {
     Map<String, Set<String>> restorers = engine.restorers();
     String action = from.actionName(restorers.keySet());
     Set<String> accepted = restorers.getOrDefault(action, Set.of());

@@ -14,6 +14,7 @@ import io.upm.api.Names;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
+import io.upm.operations.planner.NamespaceReader;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;
@@ -22,6 +23,7 @@ import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.engine.SetRef;
 import io.upm.runtime.kube.ReconcilerEnvironment;
 import io.upm.runtime.kube.SharedConfig;
+import io.upm.runtime.snapshot.SnapshotState;
 import io.upm.runtime.validation.ParameterValues;
 import io.upm.spi.instance.Health;
 import java.time.InstantSource;
@@ -83,8 +85,18 @@ final class UnitObserver {
         agent,
         agentImage,
         RestoreCalls.needsBackup(unit, children, agent) ? backup(unit) : Optional.empty(),
+        engine.flatMap(one -> snapshot(unit, one, children)),
         engine.filter(_ -> LostData.isEmpty(agent)).map(one -> copies(unit, one)).orElse(List.of()),
         clock.instant());
+  }
+
+  private Optional<SnapshotState> snapshot(Unit unit, Engine engine, UnitView.Children children) {
+    return Optional.ofNullable(unit.getSpec().restoreFrom())
+        .map(RestoreFromSpec::snapshot)
+        .filter(_ -> !children.claims().containsKey(VolumeOrigin.dataClaim(unit, engine)))
+        .flatMap(name ->
+            SnapshotState.find(
+                new NamespaceReader(client, unit.getMetadata().getNamespace()), name));
   }
 
   private List<Health> copies(Unit unit, Engine engine) {

@@ -9,6 +9,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.snapshot.SnapshotState;
 import io.upm.runtime.unit.pod.PodIds;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -28,6 +29,7 @@ import java.util.Optional;
  * @param agentImage the image that agents are installed from
  * @param backup the Backup that it restores from; only read while the data volume is empty and no
  *     restore has started
+ * @param snapshot the snapshot that it restores from; only read while it has no data PVC
  * @param copies the health of the running units that hold the same data; only read while the data
  *     volume is empty
  * @param now the time of the observation
@@ -41,6 +43,7 @@ public record UnitView(
     Optional<AgentView> agent,
     AgentImage agentImage,
     Optional<Backup> backup,
+    Optional<SnapshotState> snapshot,
     List<Health> copies,
     Instant now) {
 

@@ -328,8 +328,11 @@ public final class SetDefaulting {
     return spec.topology() != null && spec.topology().mode().isEmpty();
   }
 
+  /** A clone has one server, which needs no topology. */
   private boolean choosesModeOtherwise() {
-    return spec.variable(Names.MODE_VARIABLE).isPresent() || labels().containsKey(Names.LABEL_MODE);
+    return spec.variable(Names.MODE_VARIABLE).isPresent()
+        || labels().containsKey(Names.LABEL_MODE)
+        || labels().containsKey(Names.LABEL_CLONE);
   }
 
   /** The sets of a group have their certificates from the group's CA. */

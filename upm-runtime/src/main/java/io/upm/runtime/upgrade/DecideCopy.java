@@ -2,10 +2,13 @@ package io.upm.runtime.upgrade;
 
 import io.upm.api.Backup;
 import io.upm.api.GrpcCallStatus;
-import io.upm.api.Names;
+import io.upm.api.UnitSet;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeStatus;
+import io.upm.operations.backup.RestoreChoice;
+import io.upm.operations.catalog.CatalogCodec;
+import io.upm.operations.catalog.StoredBackup;
 import io.upm.records.capability.OnlineUpgradeCodec;
 import io.upm.records.capability.OnlineUpgradeCodec.Action;
 import io.upm.runtime.backup.TemporarySet;
@@ -18,6 +21,7 @@ import io.upm.spi.action.BackupProfile;
 import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.capability.OnlineUpgradeCapability.Findings;
 import io.upm.spi.capability.OnlineUpgradeCapability.StartPosition;
+import io.upm.spi.capability.SnapshotCapability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,11 +107,7 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
   private Optional<String> refusal() {
     TemporarySet temporary = steps.observed.temporary();
     // Velero restores an Upgrade with another UID, and without its status.
-    if (!rehearses()
-        && temporary
-            .set()
-            .filter(set -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE))
-            .isPresent()) {
+    if (!rehearses() && temporary.set().filter(UnitSet::isUpgradeCopy).isPresent()) {
       return Optional.of(
           ("UnitSet %s is the copy of another Upgrade, and may have later writes than %s, which may be fenced."
                   + " Restore a backup of the one that took the writes into a new set, which has no fence.")
@@ -137,7 +137,9 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
 
   private boolean isUsable(String action) {
     return engine.fullBackups().contains(action)
-        || (rehearses() && engine.checks().containsKey(action));
+        || (rehearses()
+            && engine.checks().containsKey(action)
+            && !action.equals(SnapshotCapability.TAKE_ACTION));
   }
 
   /** The logs of an earlier major version don't lead to the present. */
@@ -183,9 +185,19 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
           next.backup = backup.getMetadata().getName();
           next.fromVersion = original.spec().version();
           next.restoreTarget = replaysLogs ? "latest" : null;
+          next.snapshot = replaysLogs && rehearses() ? snapshotAfter(backup) : null;
           next.obstacles = obstacles;
           next.requiredParameters = Map.of();
         });
+  }
+
+  private @Nullable String snapshotAfter(Backup backup) {
+    return CatalogCodec.fromObject(backup)
+        .flatMap(base ->
+            new RestoreChoice(base, RestoreChoice.LATEST)
+                .snapshotAmong(steps.observed.backups(), original.name()))
+        .map(StoredBackup::id)
+        .orElse(null);
   }
 
   private UpgradeProgressStatus publish() {

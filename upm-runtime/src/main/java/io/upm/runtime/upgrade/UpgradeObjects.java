@@ -91,7 +91,8 @@ record UpgradeObjects(Upgrade upgrade) {
             : JsonNodeFactory.instance.objectNode().put("until", status.restoreTarget());
     return TemporarySet.specLike(original.spec()).toBuilder()
         .disposable(true)
-        .restoreFrom(new RestoreFromSpec(status.backup(), null, parameters, null, null));
+        .restoreFrom(
+            new RestoreFromSpec(status.backup(), null, parameters, null, null, status.snapshot()));
   }
 
   private UnitSetSpecBuilder withNewVersion(UnitSetSpecBuilder spec) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.upm.records.log.LogLiterals;
 import io.upm.runtime.engine.Engine;
 import io.upm.spi.Problem;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.engine.Account;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class EnvironmentRules {
                 "use only letters, digits, \"_\", \"-\" and \".\", and don't start with a digit"));
       } else if (name.startsWith(RESERVED_PREFIX)
           && !LOG_VARIABLES.containsKey(name)
+          && !name.equals(ClonedServer.SETTING)
           && !name.equals(RecoveryActions.TEMPORARY_SERVER)
           && !name.equals(RecoveryActions.INSPECTED_SERVER)) {
         problems.add(

@@ -21,6 +21,17 @@ public final class RestoreRules {
     if (from == null) {
       return List.of();
     }
+    if (from.snapshot() != null && !engine.takesSnapshots()) {
+      return List.of(
+          new Problem(
+              FIELD + ".snapshot",
+              from.snapshot(),
+              "remove it, because the plugin for %s takes no snapshots"
+                  .formatted(engine.descriptor().engine())));
+    }
+    if (from.needsSnapshot()) {
+      return checkWithoutBackup(from, engine);
+    }
     Set<String> restoreActions = engine.restorers().keySet();
     String action = from.actionName(restoreActions);
     if (!restoreActions.contains(action)) {

@@ -99,6 +99,7 @@ public final class Forecasts {
                 Optional.empty(),
                 new AgentImage("agent:1", true),
                 Optional.empty(),
+                Optional.empty(),
                 List.of(),
                 NOW));
     Pod pod = ((PodStep.Create) decision.pod()).pod();

@@ -11,6 +11,7 @@ import io.upm.api.Unit;
 import io.upm.runtime.agent.AgentProbation;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.ContainerFindings;
+import io.upm.runtime.snapshot.SnapshotState;
 import io.upm.runtime.testing.AcmeEngine;
 import io.upm.spi.instance.Health;
 import java.time.Instant;
@@ -89,9 +90,12 @@ public final class UnitViews {
         agent,
         agentImage,
         backup,
+        snapshot,
         copies,
         now);
   }
+
+  public Optional<SnapshotState> snapshot = Optional.empty();
 
   public UnitDecision decide() {
     return DecideUnit.decide(view());

@@ -15,6 +15,7 @@ public sealed interface Capability
         LogArchiveCapability,
         OnlineUpgradeCapability,
         RecoveryCapability,
+        SnapshotCapability,
         StandbyCapability,
         UpgradeCheckCapability {
 
@@ -27,7 +28,8 @@ public sealed interface Capability
     STANDBY("standby"),
     ACTIVITY("activity"),
     UPGRADE_CHECK("upgradeCheck"),
-    ONLINE_UPGRADE("onlineUpgrade");
+    ONLINE_UPGRADE("onlineUpgrade"),
+    SNAPSHOTS("snapshots");
 
     private final String id;
 

@@ -25,6 +25,7 @@ import io.upm.spi.capability.LogArchiveCapability;
 import io.upm.spi.capability.OnlineUpgradeCapability;
 import io.upm.spi.capability.RecoveryCapability;
 import io.upm.spi.capability.RecoveryParameters;
+import io.upm.spi.capability.SnapshotCapability;
 import io.upm.spi.capability.StandbyCapability;
 import io.upm.spi.capability.TargetSession;
 import io.upm.spi.capability.UpgradeCheckCapability;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a capability into the actions that GrpcCalls name. Their names, parameters and results are
@@ -63,6 +65,11 @@ public final class CapabilityActions {
   public record TargetVersion(
       @JsonPropertyDescription("The future spec.version.") @NotBlank String version) {}
 
+  /** The parameters of a Backup that is a snapshot. Only the runtime reads them. */
+  public record SnapshotClass(
+      @JsonPropertyDescription("VolumeSnapshotClass. Defaults to that of the volume's driver.")
+          @Nullable String className) {}
+
   private CapabilityActions() {}
 
   public static List<AgentAction<?>> of(Capability capability, EngineDescriptor engine) {
@@ -80,8 +87,29 @@ public final class CapabilityActions {
       case StandbyCapability standby -> ofStandby(standby);
       case ActivityCapability activity -> ofActivity(activity);
       case UpgradeCheckCapability check -> List.of(ofUpgradeCheck(check, engine));
+      case SnapshotCapability snapshots -> ofSnapshots(snapshots);
       case OnlineUpgradeCapability upgrade -> OnlineUpgradeActions.of(upgrade);
     };
+  }
+
+  private static List<AgentAction<?>> ofSnapshots(SnapshotCapability snapshots) {
+    return List.of(
+        AdaptedAction.of(
+                SnapshotCapability.TAKE_ACTION,
+                SnapshotClass.class,
+                Engine.RUNNING,
+                "As the action of a Backup: takes a snapshot of the data volume.",
+                (_, context) ->
+                    new ActionResult(
+                        "The volume is ready for a snapshot.", snapshots.prepare(context)))
+            .cancellable(),
+        AdaptedAction.of(
+                SnapshotCapability.RESTORE_ACTION,
+                SnapshotCapability.RestoreParameters.class,
+                Engine.STOPPED,
+                "Used by spec.restoreFrom.snapshot: recovers the data of a volume that was created from a snapshot.",
+                snapshots::restore)
+            .cancellable());
   }
 
   private static List<AgentAction<?>> ofArchive(LogArchiveCapability archive) {

@@ -2,6 +2,7 @@ package io.upm.host.document;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.upm.host.archive.PluginKey;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,9 @@ public record InstanceDocument(
   /** The setting behind {@link #checksUpgradeFrom}. No environment variable can have this name. */
   public static final String CHECKS_UPGRADE_FROM = "upm=checks-upgrade-from";
 
+  /** The setting behind {@link #volumeOrigin}. */
+  public static final String VOLUME_ORIGIN = "upm=volume-origin";
+
   /** The serialized form of {@link io.upm.spi.instance.Instance.Identity}. */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Identity(String namespace, String set, String unit, int ordinal, String host) {}
@@ -81,22 +85,35 @@ public record InstanceDocument(
     return Optional.ofNullable(settings.get(CHECKS_UPGRADE_FROM));
   }
 
+  /** Returns the UID of the VolumeSnapshot from which UPM has created the data volume. */
+  public Optional<String> volumeOrigin() {
+    return Optional.ofNullable(settings.get(VOLUME_ORIGIN));
+  }
+
+  /** Returns a copy for a data volume that was created from this VolumeSnapshot. */
+  public InstanceDocument withVolumeOrigin(String snapshotUid) {
+    var all = new HashMap<>(settings);
+    all.put(VOLUME_ORIGIN, snapshotUid);
+    return copy(revision, awaitsRestore, limits, all);
+  }
+
   /** Returns a copy with another revision. */
   public InstanceDocument withRevision(long number) {
-    return copy(number, awaitsRestore, limits);
+    return copy(number, awaitsRestore, limits, settings);
   }
 
   /** Returns a copy with other resource limits. */
   public InstanceDocument withLimits(Limits others) {
-    return copy(revision, awaitsRestore, others);
+    return copy(revision, awaitsRestore, others, settings);
   }
 
   /** Returns a copy whose empty data volume waits for a restore. */
   public InstanceDocument awaitingRestore() {
-    return copy(revision, true, limits);
+    return copy(revision, true, limits, settings);
   }
 
-  private InstanceDocument copy(long number, boolean awaits, Limits bounds) {
+  private InstanceDocument copy(
+      long number, boolean awaits, Limits bounds, Map<String, String> values) {
     return new InstanceDocument(
         number,
         engine,
@@ -107,7 +124,7 @@ public record InstanceDocument(
         identity,
         bounds,
         mounts,
-        settings,
+        values,
         ports,
         peers,
         parameters,

@@ -69,6 +69,7 @@ public final class InstanceDocuments {
     var identity = document.identity();
     var settings = new TreeMap<>(document.settings());
     settings.remove(InstanceDocument.CHECKS_UPGRADE_FROM);
+    settings.remove(InstanceDocument.VOLUME_ORIGIN);
     return new Instance(
         new Instance.Identity(
             identity.namespace(),

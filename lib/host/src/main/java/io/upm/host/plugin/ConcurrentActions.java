@@ -5,6 +5,7 @@ import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.capability.SnapshotCapability;
 
 /** The actions that the runtime and the agent run beside any other action of a unit. */
 public final class ConcurrentActions {
@@ -17,6 +18,7 @@ public final class ConcurrentActions {
         || RecoveryActions.onlyReads(action)
         || action.equals(RecoveryActions.CREATE_RESTORE_POINT)
         || UpgradeActions.CHECK.equals(action)
+        || SnapshotCapability.TAKE_ACTION.equals(action)
         // Clients may be waiting for these, and they exclude each other in the server.
         || OnlineUpgradeCodec.isAction(action);
   }

@@ -22,7 +22,7 @@ public record PrimaryCall(
   private static final Duration TIME_TO_LIVE = Duration.ofHours(1);
 
   /** Returns the first unit if the set has no primary. */
-  static String primaryOf(UnitSet set) {
+  public static String primaryOf(UnitSet set) {
     return Optional.ofNullable(set.getStatus())
         .map(UnitSetStatus::primary)
         .filter(unit -> !unit.isEmpty())

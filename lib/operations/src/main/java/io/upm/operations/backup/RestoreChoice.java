@@ -1,6 +1,8 @@
 package io.upm.operations.backup;
 
+import io.upm.api.Backup;
 import io.upm.operations.ViewException;
+import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.RecoveryWindow;
 import io.upm.operations.catalog.StoredBackup;
 import io.upm.operations.catalog.StoredSet;
@@ -20,8 +22,32 @@ import java.util.Optional;
  * The backup that a restore starts from, and how far it replays the logs. Has no side effects.
  *
  * @param until the restore action's parameter {@code until}; empty for the backup alone
+ * @param notBefore the target is not before this time; {@link Instant#MIN} if that is unknown
  */
-public record RestoreChoice(StoredBackup base, String until) {
+public record RestoreChoice(StoredBackup base, String until, Instant notBefore) {
+  public RestoreChoice(StoredBackup base, String until) {
+    this(
+        base,
+        until,
+        until.equals(LATEST) ? Instant.MAX : TypedTime.parse(until).orElse(Instant.MIN));
+  }
+
+  /**
+   * Returns the newest snapshot between the backup and the target, from which the restore can start
+   * instead. The plugin checks that it is on the way, and otherwise uses the backup.
+   *
+   * @param backups those of the namespace in which the restore runs, and the set has run
+   */
+  public Optional<StoredBackup> snapshotAmong(List<Backup> backups, String set) {
+    return backups.stream()
+        .filter(one -> one.getSpec().takesSnapshot() && CatalogCodec.setOf(one).equals(set))
+        .flatMap(one -> CatalogCodec.fromObject(one).stream())
+        .filter(one ->
+            one.generation().equals(base.generation()) && one.version().equals(base.version()))
+        .filter(one -> one.time().isAfter(base.time()) && !one.time().isAfter(notBefore))
+        .max(Comparator.comparing(StoredBackup::time));
+  }
+
   /** Stands for everything that was archived. */
   public static final String LATEST = "latest";
 
@@ -73,7 +99,7 @@ public record RestoreChoice(StoredBackup base, String until) {
         .or(() -> newestFor(accident.time(), set, bases))
         .map(base -> {
           Namesakes.of(set).requireUnambiguous(base, Optional.of(accident.time()));
-          return new RestoreChoice(base, accident.target());
+          return new RestoreChoice(base, accident.target(), accident.time().minusSeconds(1));
         })
         .orElseThrow(() ->
             new ViewException(

@@ -1,5 +1,6 @@
 package io.upm.operations.backup;
 
+import static io.upm.operations.backup.SpecFields.Purpose.CLONE;
 import static io.upm.operations.backup.SpecFields.Purpose.COPY;
 import static io.upm.operations.backup.SpecFields.Purpose.MOVE;
 import static io.upm.operations.backup.SpecFields.Purpose.MOVE_TEST;
@@ -29,8 +30,8 @@ public enum SpecFields {
       EnumSet.allOf(Purpose.class),
       "image imagePullSecrets serviceAccountName env extraVolume parameters tolerations nodeSelector nodeAffinityPreset priorityClassName"),
   /** The backup determines these for a restore. */
-  ENGINE(EnumSet.of(MOVE, MOVE_TEST, TEST_RESTORE), "type version"),
-  VOLUME_GROWTH(EnumSet.of(COPY, REPLACEMENT, MOVE, TEST_RESTORE), "storagePolicy"),
+  ENGINE(EnumSet.of(MOVE, MOVE_TEST, TEST_RESTORE, CLONE), "type version"),
+  VOLUME_GROWTH(EnumSet.of(COPY, REPLACEMENT, MOVE, TEST_RESTORE, CLONE), "storagePolicy"),
   /** Copies and tests have one unit, and no clients. */
   SHAPE(EnumSet.of(REPLACEMENT, MOVE), "units topology proxy"),
   SPREAD(
@@ -69,7 +70,9 @@ public enum SpecFields {
     /** The test restore in the target of a move. */
     MOVE_TEST,
     /** The test restore of a Backup, or the temporary set of a Recovery. */
-    TEST_RESTORE
+    TEST_RESTORE,
+    /** Its users may be others than the original's, so it gets none of its credentials. */
+    CLONE
   }
 
   /** The definitions that 0.3.0 has stored lack these. */
@@ -115,7 +118,22 @@ public enum SpecFields {
     if (purpose != REPLACEMENT && spec.get("storagePolicy") instanceof ObjectNode policy) {
       policy.remove("allowReplacement");
     }
-    return spec;
+    return purpose == CLONE ? withoutCredentials(spec) : spec;
+  }
+
+  private static ObjectNode withoutCredentials(ObjectNode spec) {
+    retain(spec, "env", variable -> !variable.path("valueFrom").has("secretKeyRef"));
+    retain(
+        spec,
+        "extraVolume",
+        extra -> !extra.path("volume").has("secret") && !extra.path("volume").has("projected"));
+    if (spec.get("parameters") instanceof ObjectNode parameters) {
+      parameters
+          .properties()
+          .removeIf(one ->
+              one.getKey().equals("init_sql") || one.getValue().asText().contains("${secret:"));
+    }
+    return spec.without("serviceAccountName");
   }
 
   /** Returns the fields of a spec that the user must add to its replacement. */

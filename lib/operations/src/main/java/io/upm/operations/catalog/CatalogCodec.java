@@ -185,6 +185,9 @@ public final class CatalogCodec {
   }
 
   public static Content contentOf(Backup backup) {
+    if (backup.getSpec().takesSnapshot()) {
+      return Content.SNAPSHOT;
+    }
     Optional<BackupStatus> status = Optional.ofNullable(backup.getStatus());
     String ownFolder = "/%s/%s/".formatted(backup.getMetadata().getNamespace(), setOf(backup));
     if (status

@@ -45,7 +45,10 @@ public record StoredBackup(
     LOGS,
     /** Part of the data, such as one database. */
     @JsonProperty("partial")
-    PARTIAL
+    PARTIAL,
+    /** A snapshot of a volume, which only its Backup object lists. */
+    @JsonProperty("snapshot")
+    SNAPSHOT
   }
 
   /** Whether a new UnitSet can start from it. */

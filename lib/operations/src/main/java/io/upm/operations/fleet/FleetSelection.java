@@ -75,7 +75,7 @@ public record FleetSelection(List<UnitSet> sets, Set<FleetMember> upgradingOnlin
 
   /** Returns why a fleet leaves this set alone, whatever the command. */
   public Optional<String> exclusion(UnitSet set) {
-    if (set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)) {
+    if (set.isUpgradeCopy()) {
       return Optional.of("It is the copy of an online upgrade or a rehearsal.");
     }
     if (isTemporary(set)) {

@@ -6,18 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
+import io.upm.api.BackupSpec;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.SetTopologySpec;
 import io.upm.api.UnitSet;
+import io.upm.api.VerifySpec;
 import io.upm.operations.ViewException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -93,6 +96,32 @@ public record BackupPlanner(
           .put(Names.LABEL_BACKUP_SCHEDULE, Names.backupSchedule(owner));
     }
     return new OperationPlan().write(ObjectWrite.create(Backup.class, manifest));
+  }
+
+  /**
+   * Plans a snapshot. It expires with the set's scheduled ones, if there are any and it isn't kept.
+   */
+  public OperationPlan snapshot(String name, boolean keep, boolean verify) {
+    var backup = new Backup();
+    backup.getMetadata().setName(name);
+    backup.getMetadata().setNamespace(set.getMetadata().getNamespace());
+    backup.setSpec(
+        BackupSpec.snapshotOf(
+            set, /* unit= */ null, verify ? new VerifySpec(List.of(), null, null) : null));
+    boolean expires = !keep && policy().map(SetBackupSpec::snapshots).isPresent();
+    if (expires) {
+      backup
+          .getMetadata()
+          .setLabels(
+              Map.of(
+                  Names.LABEL_BACKUP_SCHEDULE,
+                  Names.snapshotSchedule(set.getMetadata().getName())));
+    }
+    return new OperationPlan()
+        .warnIf(
+            !keep && !expires,
+            "The set has no spec.backup.snapshots, so this snapshot stays until its Backup is deleted.")
+        .write(ObjectWrite.create(Backup.class, backup));
   }
 
   private Optional<SetBackupSpec> policy() {

@@ -227,7 +227,7 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
 
   /** Returns the set's online upgrade, which has a status. */
   public Upgrade requireRunning() {
-    if (set().getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE)) {
+    if (set().isUpgradeCopy()) {
       throw refused(
           "%s is the copy of an upgrade. Name the set that is being upgraded.".formatted(name()));
     }

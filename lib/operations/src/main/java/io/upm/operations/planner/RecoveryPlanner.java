@@ -285,7 +285,8 @@ public final class RecoveryPlanner {
         backups.fromBucket() ? base.location() : null,
         backups.stored().folderIfInherited(base).orElse(null),
         version.isEmpty() ? null : version,
-        /* inspect= */ null);
+        /* inspect= */ null,
+        choice.snapshotAmong(found.backups(), name).map(StoredBackup::id).orElse(null));
   }
 
   private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {

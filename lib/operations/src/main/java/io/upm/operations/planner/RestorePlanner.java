@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.upm.api.Backup;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.Names;
@@ -230,11 +231,14 @@ public final class RestorePlanner {
           manifest
               .withObjectProperty("spec")
               .putObject("restoreFrom")
-              .put("backup", choice.base().id());
+              .put(
+                  choice.base().content() == StoredBackup.Content.SNAPSHOT ? "snapshot" : "backup",
+                  choice.base().id());
       if (!choice.until().isEmpty()) {
         from.putObject("parameters").put("until", choice.until());
       }
     }
+    snapshot().ifPresent(one -> manifest.withObject("/spec/restoreFrom").put("snapshot", one.id()));
     String omitted =
         OmittedRows.allIn(choice.base().position()).stream()
             .map(rows -> rows.kind().word())
@@ -244,6 +248,15 @@ public final class RestorePlanner {
       manifest.withObject("/spec/restoreFrom/parameters").put(OmittedRows.PARAMETER, omitted);
     }
     return manifest;
+  }
+
+  /** Returns the snapshot from which the restore starts instead of its backup, if it can. */
+  public Optional<StoredBackup> snapshot() {
+    NamespaceReader cluster = target.cluster();
+    return source.set().namespace().equals(cluster.namespace())
+        ? NamespaceReader.ifReadable(() -> cluster.list(Backup.class, Map.of()))
+            .flatMap(backups -> source.choice().snapshotAmong(backups, source.set().name()))
+        : Optional.empty();
   }
 
   /**

@@ -109,7 +109,7 @@ public record RestoreSource(
    */
   Optional<String> evidentRetention() {
     List<StoredBackup> backups = (set.isFromDrill(choice.base()) ? set.drills() : set).bases();
-    Instant newest = backups.getLast().time();
+    Instant newest = backups.isEmpty() ? choice.base().time() : backups.getLast().time();
     return backups.stream()
         .skip(1)
         .findFirst()

@@ -54,6 +54,7 @@ public record RestoreTarget(NamespaceReader cluster, String name) {
         .filter(call ->
             from != null
                 && (from.backup() != null
+                    || from.needsSnapshot()
                     || from.parameterTree().equals(call.getSpec().parameterTree())));
   }
 

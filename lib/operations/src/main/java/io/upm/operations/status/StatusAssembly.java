@@ -320,7 +320,7 @@ public final class StatusAssembly {
   public static Optional<String> upgradeCopyWarning(UnitSet set) {
     return Optional.of(
             "This set is the copy of an online upgrade or a rehearsal. It is deleted when that is finished or cancelled, and may be fenced or take the writes meanwhile.")
-        .filter(_ -> set.getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE));
+        .filter(_ -> set.isUpgradeCopy());
   }
 
   private Optional<String> standbyWarning() {

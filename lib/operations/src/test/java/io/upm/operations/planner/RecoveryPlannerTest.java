@@ -68,6 +68,7 @@ class RecoveryPlannerTest {
                 null,
                 null,
                 "1.2",
+                null,
                 null));
     assertThat(plan.warnings()).singleElement().asString().contains("TRUNCATE", "--before 700");
   }

@@ -3,6 +3,7 @@ package io.upm.records.capability;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.action.UpgradeActions;
 import io.upm.spi.capability.Capability.Kind;
+import io.upm.spi.capability.SnapshotCapability;
 import io.upm.spi.topology.StandbyProtocol;
 import java.util.EnumSet;
 import java.util.Set;
@@ -37,6 +38,7 @@ public record CapabilityMarkers(Set<String> actions, boolean hasBackups, boolean
       case STANDBY -> actions.contains(StandbyProtocol.DEMOTE_ACTION);
       case UPGRADE_CHECK -> actions.contains(UpgradeActions.CHECK);
       case ONLINE_UPGRADE -> actions.contains(OnlineUpgradeCodec.Action.HAND_OVER.id());
+      case SNAPSHOTS -> actions.contains(SnapshotCapability.TAKE_ACTION);
       case ACTIVITY -> false;
     };
   }

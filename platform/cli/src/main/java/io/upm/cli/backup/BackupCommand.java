@@ -8,6 +8,7 @@ import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.cli.command.LocalPlugins;
 import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.FleetOptions;
@@ -84,6 +85,11 @@ public final class BackupCommand extends BaseCommand {
       description = "Parameter of the action. Can be repeated.")
   private Map<String, String> parameters = Map.of();
 
+  @Option(
+      names = "--snapshot",
+      description = "Takes a snapshot of the data volume instead of a backup in the bucket.")
+  private boolean snapshot;
+
   @Option(names = "--keep", description = "Exempts the backup from the set's retention.")
   private boolean keep;
 
@@ -94,6 +100,11 @@ public final class BackupCommand extends BaseCommand {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (snapshot && (store != null || action != null || !parameters.isEmpty())) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--snapshot stores nothing in a bucket, so omit --store, --action and --parameter.");
+    }
     if (selector.selectsMany()) {
       selector.requireNoName(setName, List.of("--name"));
       try (KubernetesClient client = connection.open()) {
@@ -132,9 +143,14 @@ public final class BackupCommand extends BaseCommand {
                 plugins
                     .describe(client, type, set.getSpec().pluginVersion())
                     .orElseThrow(() -> plugins.notFound(type)));
+    String backup =
+        Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now()));
+    if (snapshot) {
+      return planner.snapshot(backup, keep, verify);
+    }
     return planner.plan(
         new BackupPlanner.Request(
-            Objects.requireNonNullElse(name, BackupPlanner.defaultName(owner, Instant.now())),
+            backup,
             StoreOptions.find(client, namespace, store, Optional.of(set)).getMetadata().getName(),
             Optional.ofNullable(action),
             new JsonMapper().valueToTree(parameters),

@@ -11,7 +11,6 @@ import io.upm.operations.operation.GrowingPause;
 import io.upm.operations.operation.Poller;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -40,10 +39,10 @@ record BackupWait(PlanRunner runner, String name, boolean verify) {
     }
     notes.accept(String.valueOf(status.message()));
     results.accept(
-        "stored %s in %s"
-            .formatted(
-                SizeText.format(Objects.requireNonNullElse(status.storedBytes(), 0L)),
-                status.location()));
+        status.storedBytes() == null
+            ? "stored in " + status.location()
+            : "stored %s in %s"
+                .formatted(SizeText.format(status.storedBytes()), status.location()));
     TrialStatus trial = status.trial();
     if (trial != null && !Boolean.TRUE.equals(trial.passed())) {
       throw new CliException(ExitCodes.FAILURE, "the test restore failed: " + trial.message());

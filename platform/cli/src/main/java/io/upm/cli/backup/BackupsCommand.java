@@ -4,17 +4,24 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
+import io.upm.api.UnitSet;
 import io.upm.cli.status.StatusCommand;
 import io.upm.cli.support.BaseCommand;
 import io.upm.cli.support.CliException;
 import io.upm.cli.support.Connection;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.text.BackupText;
+import io.upm.operations.ViewException;
+import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.StoredSet;
 import io.upm.operations.identity.Namesakes;
+import io.upm.operations.planner.NamespaceReader;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backups",
     description = {
-      "Lists the backups in a BackupStore's bucket, also those of sets and clusters that no longer exist."
+      "Lists the backups in a BackupStore's bucket, also those of sets and clusters that no longer exist. The namespace's snapshots follow."
     },
     exitCodeList = {
       ExitCodes.HELP_OK,
@@ -71,15 +78,24 @@ public final class BackupsCommand extends BaseCommand {
   public Integer call() {
     try (KubernetesClient client = connection.open()) {
       String namespace = connection.namespace(client);
-      BackupStore store =
-          stores.find(client, namespace, StoreOptions.liveSet(client, namespace, selector));
+      Optional<UnitSet> live = StoreOptions.liveSet(client, namespace, selector);
+      List<String> snapshots =
+          output == Format.TEXT
+              ? BackupText.snapshots(snapshotsIn(new NamespaceReader(client, namespace)))
+              : List.of();
+      BackupStore store;
+      try {
+        store = stores.find(client, namespace, live);
+      } catch (CliException | ViewException noStore) {
+        return printAlone(snapshots, noStore);
+      }
       PrintWriter err = spec.commandLine().getErr();
       List<StoredSet> found = stores.read(client, store, selector, err);
       found.forEach(set -> set.skipped().forEach(one -> err.println("upm: " + one.message())));
       err.flush();
       List<StoredSet> sets = found.stream().filter(set -> !set.backups().isEmpty()).toList();
       if (sets.isEmpty() && !selector.isEmpty()) {
-        throw noBackups(store, selector);
+        return printAlone(snapshots, noBackups(store, selector));
       }
       PrintWriter out = spec.commandLine().getOut();
       switch (output) {
@@ -91,9 +107,37 @@ public final class BackupsCommand extends BaseCommand {
                     : BackupText.lines(sets))
                 .forEach(out::println);
       }
+      if (!snapshots.isEmpty()) {
+        out.println();
+        snapshots.forEach(out::println);
+      }
       out.flush();
       return ExitCodes.OK;
     }
+  }
+
+  /** Only their Backup objects list them. */
+  private List<Backup> snapshotsIn(NamespaceReader cluster) {
+    return NamespaceReader.ifReadable(() -> cluster.list(Backup.class, Map.of()))
+        .orElse(List.of())
+        .stream()
+        .filter(backup -> backup.getSpec().takesSnapshot())
+        .filter(backup ->
+            List.of(
+                    "",
+                    CatalogCodec.setOf(backup),
+                    cluster.namespace() + "/" + CatalogCodec.setOf(backup))
+                .contains(selector))
+        .toList();
+  }
+
+  private int printAlone(List<String> snapshots, RuntimeException withoutSnapshots) {
+    if (snapshots.isEmpty()) {
+      throw withoutSnapshots;
+    }
+    snapshots.forEach(spec.commandLine().getOut()::println);
+    spec.commandLine().getOut().flush();
+    return ExitCodes.OK;
   }
 
   static CliException noBackups(BackupStore store, String selector) {

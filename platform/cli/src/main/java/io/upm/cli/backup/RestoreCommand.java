@@ -25,6 +25,8 @@ import io.upm.operations.backup.AccidentChooser;
 import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.LogFlush;
 import io.upm.operations.backup.RestoreChoice;
+import io.upm.operations.catalog.CatalogCodec;
+import io.upm.operations.catalog.StoredBackup;
 import io.upm.operations.catalog.StoredSet;
 import io.upm.operations.identity.Namesakes;
 import io.upm.operations.planner.CreatePlanner;
@@ -40,6 +42,7 @@ import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +125,7 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--backup",
       paramLabel = "BACKUP",
       description =
-          "Backup to start from, as upm backups lists it, or the name of its Backup object. Without --until, no logs are replayed.")
+          "Backup to start from, as upm backups lists it, or the name of its Backup object, which may be a snapshot. Without --until, no logs are replayed.")
   private String backup = "";
 
   @Option(
@@ -198,7 +201,12 @@ public final class RestoreCommand implements Callable<Integer> {
       var target = new RestoreTarget(runner.cluster(), name);
       String selector = from == null ? name : from.strip();
       Optional<UnitSet> failed = dryRun ? Optional.empty() : target.requireNoData(selector);
-      RestorePlanner planner = planner(target, selector);
+      Optional<Backup> snapshot =
+          findObject(runner.cluster(), backup.strip()).filter(one -> one.getSpec().takesSnapshot());
+      RestorePlanner planner =
+          snapshot.isPresent()
+              ? snapshotPlanner(target, snapshot.get())
+              : planner(target, selector);
       OperationPlan plan = planner.plan(failed);
       if (dryRun) {
         runner.preview(plan);
@@ -246,7 +254,11 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<Accident> accident =
         before.isEmpty() ? Optional.empty() : Optional.of(findAccident(client, original));
     StoredSet source = source(stores.read(client, store, selector, err), store, selector);
-    String base = locationOfObject(target.cluster(), backup.strip()).orElse(backup);
+    String base =
+        findObject(target.cluster(), backup.strip())
+            .map(Backup::getStatus)
+            .map(BackupStatus::location)
+            .orElse(backup);
     var flushed = new HashMap<String, String>();
     if (!dryRun
         && original.isPresent()
@@ -265,19 +277,13 @@ public final class RestoreCommand implements Callable<Integer> {
         accident.isPresent()
             ? RestoreChoice.before(source, accident.get())
             : RestoreChoice.of(source, base, until, Instant.now());
-    var request =
-        new RestorePlanner.Request(
+    RestorePlanner.Request request =
+        request(
             store.getMetadata().getName(),
             given,
             accident.isPresent()
                 ? RestorePlanner.Target.EXACT
-                : RestorePlanner.Target.of(backup, until),
-            Optional.ofNullable(units),
-            Optional.ofNullable(storageSize),
-            CreatePlanner.Tuning.NONE,
-            Optional.ofNullable(continueBackups),
-            copyDeclared ? Optional.of(true) : Optional.empty(),
-            omit);
+                : RestorePlanner.Target.of(backup, until));
     var planner =
         new RestorePlanner(
             target,
@@ -288,6 +294,12 @@ public final class RestoreCommand implements Callable<Integer> {
                 ? Optional.empty()
                 : plugins.describe(client, choice.base().type(), /* pluginVersion= */ ""));
     err.printf("restoring %s from %s%n", source.path(), choice.description());
+    planner
+        .snapshot()
+        .ifPresent(one ->
+            err.printf(
+                "It starts from the snapshot %s of %s instead of downloading that backup.%n",
+                one.id(), one.time().truncatedTo(ChronoUnit.SECONDS)));
     source.switchoverNote().ifPresent(err::println);
     Namesakes.of(source)
         .windowOf(choice.base())
@@ -298,13 +310,57 @@ public final class RestoreCommand implements Callable<Integer> {
     return planner;
   }
 
-  private static Optional<String> locationOfObject(NamespaceReader cluster, String name) {
+  private RestorePlanner.Request request(
+      String store, Optional<ObjectNode> given, RestorePlanner.Target named) {
+    return new RestorePlanner.Request(
+        store,
+        given,
+        named,
+        Optional.ofNullable(units),
+        Optional.ofNullable(storageSize),
+        CreatePlanner.Tuning.NONE,
+        Optional.ofNullable(continueBackups),
+        copyDeclared ? Optional.of(true) : Optional.empty(),
+        omit);
+  }
+
+  /** A snapshot alone needs no bucket. */
+  private RestorePlanner snapshotPlanner(RestoreTarget target, Backup snapshot) {
+    if (!until.isEmpty()) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--backup: %s is a snapshot, so omit it. With --until, the newest snapshot before that time is used anyway."
+              .formatted(backup));
+    }
+    NamespaceReader cluster = target.cluster();
+    String set = CatalogCodec.setOf(snapshot);
+    StoredBackup base =
+        CatalogCodec.fromObject(snapshot)
+            .orElseThrow(() ->
+                new CliException(
+                    ExitCodes.FAILURE,
+                    "Snapshot %s is not complete, has failed or is being deleted."
+                        .formatted(backup)));
+    Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
+    return new RestorePlanner(
+        target,
+        new RestoreSource(
+            new StoredSet(cluster.namespace(), set, List.of(base), /* logArchive= */ false),
+            new RestoreChoice(base, /* until= */ ""),
+            /* bucket= */ Optional.empty(),
+            cluster.find(UnitSet.class, set).filter(_ -> !set.equals(name)),
+            /* omittedByLogs= */ Optional.empty()),
+        request(/* store= */ "", given, RestorePlanner.Target.EXACT),
+        given.isPresent()
+            ? Optional.empty()
+            : plugins.describe(cluster.client(), base.type(), /* pluginVersion= */ ""));
+  }
+
+  private static Optional<Backup> findObject(NamespaceReader cluster, String name) {
     return Optional.of(name)
         .filter(KubernetesResourceUtil::isValidName)
         .flatMap(_ -> NamespaceReader.ifReadable(() -> cluster.find(Backup.class, name)))
-        .flatMap(found -> found)
-        .map(Backup::getStatus)
-        .map(BackupStatus::location);
+        .flatMap(found -> found);
   }
 
   private Accident findAccident(KubernetesClient client, Optional<UnitSet> original)

@@ -1,7 +1,9 @@
 package io.upm.cli.text;
 
+import io.upm.api.Backup;
 import io.upm.cli.text.Table.Column;
 import io.upm.operations.SizeText;
+import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.RecoveryWindow;
 import io.upm.operations.catalog.StoredBackup;
 import io.upm.operations.catalog.StoredSet;
@@ -54,5 +56,21 @@ public final class BackupText {
       set.fencedWarning().ifPresent(lines::add);
     }
     return lines;
+  }
+
+  /** Returns a table of the snapshots that can be restored, or nothing without any. */
+  public static List<String> snapshots(List<Backup> backups) {
+    var table =
+        new Table(Column.of("SET"), Column.of("SNAPSHOT"), Column.of("ENGINE"), Column.of("TIME"));
+    backups.forEach(backup ->
+        CatalogCodec.fromObject(backup)
+            .ifPresent(one ->
+                table.row(
+                    backup.getMetadata().getNamespace() + "/" + CatalogCodec.setOf(backup),
+                    one.id(),
+                    one.type() + " " + one.version(),
+                    one.time().truncatedTo(ChronoUnit.SECONDS).toString())));
+    List<String> lines = table.lines(Integer.MAX_VALUE);
+    return lines.size() > 1 ? lines : List.of();
   }
 }

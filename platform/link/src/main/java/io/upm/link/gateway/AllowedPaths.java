@@ -20,7 +20,7 @@ final class AllowedPaths {
           + Pattern.quote(Names.PLATFORM_GROUP)
           + "/v[a-z0-9]+"
           + IN_NAMESPACE
-          + "/(recoveries|upgrades)";
+          + "/(recoveries|upgrades|clones)";
   private static final String BINDINGS =
       "/apis/rbac\\.authorization\\.k8s\\.io/v1(/clusterrolebindings|("
           + IN_NAMESPACE

@@ -21,6 +21,7 @@ import io.upm.plugin.postgresql.backup.DiscardBase;
 import io.upm.plugin.postgresql.backup.DumpRestore;
 import io.upm.plugin.postgresql.backup.FlushWal;
 import io.upm.plugin.postgresql.backup.PostgresRestore;
+import io.upm.plugin.postgresql.backup.PostgresSnapshots;
 import io.upm.plugin.postgresql.backup.VerifyBase;
 import io.upm.plugin.postgresql.config.MisreadSettings;
 import io.upm.plugin.postgresql.config.PostgresConfig;
@@ -233,7 +234,8 @@ public final class PostgresPlugin implements EnginePlugin {
             .withCancel(PostgresSessionSignals::cancel)
             .withTerminate(PostgresSessionSignals::terminate),
         UpgradeCheckCapability.of(PrimaryDataCheck::run),
-        new PostgresOnlineUpgrade());
+        new PostgresOnlineUpgrade(),
+        new PostgresSnapshots(restore));
   }
 
   @Override

@@ -196,20 +196,23 @@ public final class BaseBackup extends GuardedBackupAction<BaseBackup.Parameters>
    * size.
    */
   private static long prepare(PostgresSession session) throws SQLException {
-    String tablespace = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
-    if (!tablespace.isEmpty()) {
-      throw PluginException.user(
-          ("tablespace %s can't be part of a physical-backup. Move its tables to"
-                  + " pg_default and drop it")
-              .formatted(tablespace));
-    }
+    refuseTablespaces(session, "a physical-backup");
     session.run(
         "SELECT pg_create_physical_replication_slot('backup_' || pg_backend_pid(), true, true)");
     return Long.parseLong(
         session.value("SELECT setting FROM pg_settings WHERE name = 'wal_segment_size'"));
   }
 
-  private static Instant completeUntil(PostgresSession session) throws SQLException {
+  static void refuseTablespaces(PostgresSession session, String backup) throws SQLException {
+    String tablespace = session.value("SELECT spcname FROM pg_tablespace WHERE oid >= 16384");
+    if (!tablespace.isEmpty()) {
+      throw PluginException.user(
+          "tablespace %s can't be part of %s. Move its tables to pg_default and drop it"
+              .formatted(tablespace, backup));
+    }
+  }
+
+  static Instant completeUntil(PostgresSession session) throws SQLException {
     return Instant.ofEpochSecond(
         Long.parseLong(
             session.value(

@@ -10,6 +10,7 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.CheckDescriptor;
+import io.upm.spi.capability.SnapshotCapability;
 import io.upm.spi.instance.ProcessRunner.Result;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,8 @@ public final class CheckRelations implements AgentAction<CheckRelations.Paramete
 
   @Override
   public Optional<CheckDescriptor> check() {
-    return Optional.of(new CheckDescriptor(Set.of(BaseBackups.METHOD)));
+    return Optional.of(
+        new CheckDescriptor(Set.of(BaseBackups.METHOD, SnapshotCapability.TAKE_ACTION)));
   }
 
   @Override

@@ -3,12 +3,14 @@ package io.upm.plugin.postgresql.backup;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.upm.plugin.kit.backup.AcceptedOmissions;
 import io.upm.plugin.kit.backup.BackupParameters;
+import io.upm.plugin.kit.backup.MaskScript;
 import io.upm.plugin.kit.backup.Place;
 import io.upm.plugin.kit.backup.SourceParameters;
 import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.kit.volume.SnapshotCopy;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveGeneration;
@@ -27,6 +29,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
@@ -81,7 +84,9 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           @FormField(advanced = true)
           @Nullable String history,
       @JsonPropertyDescription(AcceptedOmissions.DESCRIPTION) @FormField(advanced = true)
-          @Nullable String omit) {
+          @Nullable String omit,
+      @JsonPropertyDescription(ClonedServer.MASK_DESCRIPTION) @FormField(hidden = true)
+          @Nullable String mask) {
     /** Restores the history of the backup's own set. */
     public Parameters(
         String source,
@@ -89,7 +94,15 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
         @Nullable String region,
         @Nullable String overwrite,
         @Nullable String until) {
-      this(source, endpoint, region, overwrite, until, /* history= */ null, /* omit= */ null);
+      this(
+          source,
+          endpoint,
+          region,
+          overwrite,
+          until,
+          /* history= */ null,
+          /* omit= */ null,
+          /* mask= */ null);
     }
   }
 
@@ -139,6 +152,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     DataExchange exchange = PostgresLayout.of(context.instance()).exchange();
     return exchange
         .resume("restore", parameters.overwrite())
+        .or(() -> leaveToPrimary(context))
         .orElseGet(() -> restore(parameters, exchange, context));
   }
 
@@ -153,13 +167,26 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
             .anyMatch(peer -> peer.ordinal() < instance.identity().ordinal());
   }
 
+  InstantSource clock() {
+    return clock;
+  }
+
+  /** Initializes a unit that restores nothing itself, and returns its result. */
+  Optional<ActionResult> leaveToPrimary(ActionContext context) {
+    if (!isClonedInstead(context.instance())) {
+      return Optional.empty();
+    }
+    new SnapshotCopy(context.instance()).discard();
+    initialize.accept(context.instance());
+    return Optional.of(
+        new ActionResult(
+            "nothing is restored here, because this unit is cloned from the set's primary",
+            Map.of()));
+  }
+
   private ActionResult restore(
       Parameters parameters, DataExchange exchange, ActionContext context) {
-    if (isClonedInstead(context.instance())) {
-      initialize.accept(context.instance());
-      return new ActionResult(
-          "nothing is restored here, because this unit is cloned from the set's primary", Map.of());
-    }
+    Optional<MaskScript> mask = MaskScript.of(parameters.mask(), context.instance());
     Optional<ReplayBase> base = ReplayBase.of(context.instance());
     if (base.isPresent() && base.get().isAt(WantedEncoding.said(parameters.until(), ""))) {
       return rebuildInspected(new InspectedData(base.get(), context), exchange);
@@ -176,7 +203,9 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     long backlog = Math.max(0, waiting - unarchived.files().size());
     return exchange.replace(
         DataExchange.REPLACED,
-        base.flatMap(ReplayBase::position).isPresent() ? 0 : files.requiredBytes(),
+        base.flatMap(ReplayBase::position).isPresent() || SnapshotData.exists(context.instance())
+            ? 0
+            : files.requiredBytes(),
         clock,
         (newData, staging) -> {
           var restored = new RestoredData(files, wal, path, unarchived, context);
@@ -187,6 +216,8 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
           if (isCopy(files.backup().manifest(), context.instance().identity())) {
             CopiedForeignServers.mark(newData);
           }
+          new SnapshotCopy(context.instance()).discard();
+          new ClonedData(newData, staging, context).prepare(mask);
           return new ActionResult(
               resultMessage(files, target, outcome, backlog), values(outcome, newData));
         });
@@ -209,7 +240,7 @@ public final class PostgresRestore implements AgentAction<PostgresRestore.Parame
     return !backup.namespace().equals(own.namespace()) || !backup.set().equals(own.set());
   }
 
-  private static Map<String, String> values(RestoredData.Outcome outcome, Path newData) {
+  static Map<String, String> values(RestoredData.Outcome outcome, Path newData) {
     var values = new HashMap<String, String>();
     values.put("lsn", BasePoint.formatLsn(outcome.reached().lsn()));
     values.put(CatalogKeys.GENERATION, ArchiveGeneration.of(newData));

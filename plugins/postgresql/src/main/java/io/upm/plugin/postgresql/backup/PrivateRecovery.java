@@ -88,11 +88,17 @@ record PrivateRecovery(Path data, Path staging, ActionContext context) {
     }
   }
 
-  /** Returns empty if the WAL covers a target time, but has no later commit to stop at. */
-  Optional<EndPoint> run(WalReplayPath replayPath, WalHistory archive, RecoveryTarget target)
+  /**
+   * Returns empty if the WAL covers a target time, but has no later commit to stop at.
+   *
+   * @param firstFile the index of the first file to fetch; {@code pg_wal} has the earlier ones
+   */
+  Optional<EndPoint> run(
+      WalReplayPath replayPath, long firstFile, WalHistory archive, RecoveryTarget target)
       throws IOException {
     Exit exit =
-        replay(replayPath, 0, name -> download(name, archive), settings(replayPath, target));
+        replay(
+            replayPath, firstFile, name -> download(name, archive), settings(replayPath, target));
     if (!exit.wasPromoted()) {
       if (endedBeforeTarget(exit.server()) && covers(replayPath, archive, target)) {
         return Optional.empty();

@@ -19,6 +19,7 @@ import io.upm.plugin.postgresql.engine.StandbyStart;
 import io.upm.plugin.postgresql.load.UpgradeTraces;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import java.io.IOException;
@@ -136,6 +137,12 @@ record RestoredData(
 
   private PrivateRecovery.EndPoint recover(RecoveryTarget target, Path data, Path staging)
       throws IOException {
+    Optional<PrivateRecovery.EndPoint> fromSnapshot =
+        new SnapshotData(data, staging, context).replay(replayPath, archive, unarchived, target);
+    if (fromSnapshot.isPresent()) {
+      context.log("The data were restored from the volume's snapshot.");
+      return fromSnapshot.get();
+    }
     files.unpack(data, staging, context);
     Path wal = data.resolve("pg_wal");
     // The server reads pg_wal where the archive ends.
@@ -143,7 +150,9 @@ record RestoredData(
       Files.copy(segment, wal.resolve(segment.getFileName()), StandardCopyOption.REPLACE_EXISTING);
     }
     PrivateRecovery.EndPoint reached =
-        new PrivateRecovery(data, staging, context).run(replayPath, archive, target).orElse(null);
+        new PrivateRecovery(data, staging, context)
+            .run(replayPath, /* firstFile= */ 0, archive, target)
+            .orElse(null);
     if (reached == null) {
       context.log(
           "recovering again, because the database was idle from its last commit to "
@@ -185,7 +194,7 @@ record RestoredData(
     // The subscriptions would consume changes from slots that the original's subscriptions still
     // need.
     statements.add("UPDATE pg_catalog.pg_subscription SET subenabled = false");
-    if (RecoveryActions.isInspected(instance)) {
+    if (RecoveryActions.isInspected(instance) || ClonedServer.isClone(instance)) {
       statements.add(lockOtherRoles(context));
     }
     statements.add(INVALID_DATABASES.formatted(Quoted.literal(invalid.toString())));
@@ -195,10 +204,7 @@ record RestoredData(
     statements.add(
         DATABASES_IN_UPGRADE.formatted(UpgradeTraces.FIND, Quoted.literal(upgraded.toString())));
     runSingleUser(data, PostgresLogin.MAINTENANCE, statements, context);
-    List<String> databases =
-        Files.readAllLines(upgraded).stream()
-            .map(hex -> new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8))
-            .toList();
+    List<String> databases = readHexLines(upgraded);
     // The first removal takes the fence from all databases.
     for (String database : databases) {
       String findGap =
@@ -218,7 +224,13 @@ record RestoredData(
     }
   }
 
-  private static void runSingleUser(
+  static List<String> readHexLines(Path file) throws IOException {
+    return Files.readAllLines(file).stream()
+        .map(hex -> new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  static void runSingleUser(
       Path data, String database, List<String> statements, ActionContext context)
       throws IOException {
     Instance instance = context.instance();
@@ -256,7 +268,7 @@ record RestoredData(
         .collect(
             Collectors.joining(
                 ", ",
-                "UPDATE pg_catalog.pg_authid SET rolcanlogin = false WHERE rolname NOT IN (",
+                "UPDATE pg_catalog.pg_authid SET rolcanlogin = false, rolpassword = NULL WHERE rolname NOT IN (",
                 ")"));
   }
 }

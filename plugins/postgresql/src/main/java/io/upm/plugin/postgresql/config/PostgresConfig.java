@@ -8,6 +8,7 @@ import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.archive.ArchiveSettings;
 import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.spi.Problem;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.config.ConfigFile;
 import io.upm.spi.config.ConfigInput;
@@ -126,7 +127,7 @@ public final class PostgresConfig implements ConfigRenderer {
       // For incremental backups.
       settings.put("summarize_wal", "on");
     }
-    if (RecoveryActions.isTemporary(instance)) {
+    if (RecoveryActions.isTemporary(instance) || ClonedServer.isClone(instance)) {
       // Subscriptions, pg_cron and other schedulers all need a background worker.
       settings.put("max_worker_processes", "0");
       settings.put("max_logical_replication_workers", "0");

@@ -1,13 +1,10 @@
 package io.upm.plugin.postgresql.engine;
 
-import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.config.SecretReferences;
 import io.upm.plugin.postgresql.PostgresEngine;
 import io.upm.plugin.postgresql.PostgresLayout;
 import io.upm.plugin.postgresql.client.PostgresLogin;
-import io.upm.plugin.postgresql.client.PostgresPrograms;
 import io.upm.plugin.postgresql.client.PostgresSession;
-import io.upm.plugin.postgresql.client.Quoted;
 import io.upm.plugin.postgresql.client.SystemRoles;
 import io.upm.plugin.postgresql.config.PostgresParameters;
 import io.upm.plugin.postgresql.config.SettingsFile;
@@ -17,15 +14,11 @@ import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +31,6 @@ import org.slf4j.LoggerFactory;
 record PostgresInitSql(Instance instance, AgentContext context, String script) {
   private static final Logger LOG = LoggerFactory.getLogger(PostgresInitSql.class);
   private static final Duration SCRIPT_TIMEOUT = Duration.ofMinutes(30);
-  private static final Duration SERVER_TIMEOUT = Duration.ofMinutes(5);
-  private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
   private static final String HAS_DATA =
       "SELECT NOT pg_is_in_recovery() OR NOT starts_with(coalesce(current_setting('%s', true), ''), '%s')"
@@ -94,41 +85,28 @@ record PostgresInitSql(Instance instance, AgentContext context, String script) {
     String resolved =
         SecretReferences.resolve(
             PostgresParameters.INIT_SQL, script, context.accounts(), this::escape);
-    // The server of a crashed attempt may still have its socket. It exits once its data is deleted.
-    Path scratch = Files.createTempDirectory(instance.layout().run(), "init");
-    try {
-      start(data, scratch);
-      ProcessRunner.Result result = psql(scratch, resolved);
+    try (var server = new PrivatePostgres(instance, context.processes(), data)) {
+      Optional<String> error = server.start(Map.of());
+      if (error.isPresent()) {
+        throw failure("can't run, because the server doesn't start: " + error.get());
+      }
+      ProcessRunner.Result result = psql(server, resolved);
       if (!result.succeeded()) {
         throw failure(
-            "failed: " + SecretReferences.withoutValues(errorIn(result.output()), script));
+            "failed: "
+                + SecretReferences.withoutValues(PrivatePostgres.errorIn(result.output()), script));
       }
       // The script may have changed UPM's roles, and a standby couldn't repair them.
       result =
           psql(
-              scratch,
+              server,
               "SET search_path = pg_catalog; "
                   + SystemRoles.transaction(instance, context.accounts()));
       if (!result.succeeded()) {
-        throw failure("has made UPM's own roles unusable: " + errorIn(result.output()));
+        throw failure(
+            "has made UPM's own roles unusable: " + PrivatePostgres.errorIn(result.output()));
       }
-      programs()
-          .run(
-              context.processes(),
-              "pg_ctl",
-              stop(data, "fast", SERVER_TIMEOUT),
-              "",
-              SERVER_TIMEOUT);
-    } finally {
-      if (Files.exists(data.resolve("postmaster.pid"))) {
-        context
-            .processes()
-            .run(
-                programs().spec("pg_ctl", stop(data, "immediate", ABORT_TIMEOUT)),
-                new byte[0],
-                SERVER_TIMEOUT);
-      }
-      Directories.delete(scratch);
+      server.stop();
     }
   }
 
@@ -142,92 +120,14 @@ record PostgresInitSql(Instance instance, AgentContext context, String script) {
     return (backslashEscapes ? value.replace("\\", "\\\\") : value).replace("'", "''");
   }
 
-  /** The server has the set's parameters, because an extension may need its preloaded library. */
-  private void start(Path data, Path scratch) throws IOException {
-    PostgresLayout layout = PostgresLayout.of(instance);
-    Files.createDirectories(layout.settings());
-    Path hba = Files.writeString(scratch.resolve("pg_hba.conf"), "local all all trust\n");
-    var overrides =
-        new TreeMap<>(
-            Map.of(
-                "listen_addresses", "",
-                "unix_socket_directories", scratch.toString(),
-                "hba_file", hba.toString(),
-                "ssl", "off",
-                "archive_mode", "off",
-                "synchronous_standby_names", "",
-                // The whole directory is flushed before it is moved into place.
-                "fsync", "off"));
-    Path configuration =
-        Files.writeString(
-            scratch.resolve(PostgresLayout.MAIN),
-            "include %s\n%s"
-                .formatted(
-                    Quoted.setting(layout.configuration().toString()),
-                    SettingsFile.text(overrides)));
-    Path log = scratch.resolve("server.log");
-    List<String> arguments =
-        List.of(
-            "start",
-            "--pgdata=" + data,
-            "--log=" + log,
-            "--timeout=" + SERVER_TIMEOUT.toSeconds(),
-            "--options=--config_file='%s'".formatted(configuration));
-    ProcessRunner.Result result =
-        context.processes().run(programs().spec("pg_ctl", arguments), new byte[0], SERVER_TIMEOUT);
-    if (!result.succeeded()) {
-      String output =
-          Files.exists(log)
-              ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-              : result.output();
-      throw failure("can't run, because the server doesn't start: " + errorIn(output));
-    }
-  }
-
-  private ProcessRunner.Result psql(Path scratch, String sql) {
-    List<String> arguments =
-        List.of(
-            "--no-psqlrc",
-            "--quiet",
-            "--output=/dev/null",
-            "--set=ON_ERROR_STOP=1",
-            // Otherwise an error quotes its statement.
-            "--set=VERBOSITY=terse",
-            "--host=" + scratch,
-            "--port=" + PostgresEngine.port(instance),
-            "--username=" + instance.user(PostgresEngine.ADMIN),
-            "--dbname=dbname=%s client_encoding=UTF8".formatted(PostgresLogin.MAINTENANCE),
-            "--file=-");
-    return context
-        .processes()
-        .run(
-            programs().spec("psql", arguments),
-            (sql + "\n").getBytes(StandardCharsets.UTF_8),
-            SCRIPT_TIMEOUT);
-  }
-
-  private static List<String> stop(Path data, String mode, Duration timeout) {
-    return List.of(
-        "stop", "--pgdata=" + data, "--mode=" + mode, "--timeout=" + timeout.toSeconds());
-  }
-
-  /** Notices may come before the error, and the server's shutdown after it. */
-  private static String errorIn(String output) {
-    return output
-        .lines()
-        .filter(line -> line.matches(".*(ERROR|FATAL|error):.*"))
-        .findFirst()
-        .orElseGet(() -> PostgresPrograms.lastLines(output))
-        .replaceFirst("^psql:<stdin>:(\\d+):", "line $1:");
+  private static ProcessRunner.Result psql(PrivatePostgres server, String sql) {
+    return server.psql(
+        PostgresLogin.MAINTENANCE, /* options= */ "", sql, Path.of("/dev/null"), SCRIPT_TIMEOUT);
   }
 
   private static PluginException failure(String what) {
     return PluginException.user(
         "spec.parameters.%s %s. Correct spec.parameters; the script then runs again on new data"
             .formatted(PostgresParameters.INIT_SQL, what));
-  }
-
-  private PostgresPrograms programs() {
-    return PostgresPrograms.of(instance);
   }
 }

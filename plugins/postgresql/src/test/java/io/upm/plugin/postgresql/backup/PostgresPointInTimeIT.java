@@ -79,7 +79,8 @@ class PostgresPointInTimeIT {
                       "true",
                       null,
                       null,
-                      omit),
+                      omit,
+                      null),
                   bench.context(source));
       assertThatThrownBy(() -> restoreInPlace.apply("memory-rows"))
           .hasMessageContainingAll("1 unlogged table", "parameter omit");

@@ -137,7 +137,7 @@ class PostgresSwitchoverRestoreIT {
     copy.run(
         "restore",
         new PostgresRestore.Parameters(
-            source, bench.endpoint(copy), null, "true", until, history, null),
+            source, bench.endpoint(copy), null, "true", until, history, null, null),
         bench.context(copy));
     String rows = ObjectStoreFixture.rows(copy.start());
     copy.stop();

@@ -3,9 +3,11 @@ package io.upm.plugin.kit.backup;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.records.standby.StandbyCodec;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.store.BackupManifest;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,22 @@ public record AcceptedOmissions(Instance instance, @Nullable String parameter) {
     if (!hasData && backup.set().equals(instance.identity().set())) {
       return;
     }
-    for (OmittedRows omitted : OmittedRows.allIn(backup.position())) {
+    checkCopy(backup.position());
+  }
+
+  /**
+   * Checks a restore that is a copy of a backup with this position.
+   *
+   * @throws PluginException of kind USER if the backup lacks data of another kind
+   */
+  public void checkCopy(Map<String, String> position) {
+    for (OmittedRows omitted : OmittedRows.allIn(position)) {
       String kind = omitted.kind().word();
+      if (!contains(kind) && ClonedServer.isClone(instance)) {
+        throw PluginException.user(
+            "The clone would lack %s. To keep them, %s. To clone without them, add %s to spec.omit, or the option: --omit %3$s"
+                .formatted(omitted.describe(), omitted.kind().remedy(), kind));
+      }
       if (!contains(kind)) {
         throw PluginException.user(
             "The backup lacks %s. To keep them, %s and take a new backup. To restore without them, add %s to the restore's parameter %s."

@@ -1,0 +1,200 @@
+package io.upm.operations.planner;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Clone;
+import io.upm.api.CloneSpec;
+import io.upm.api.CloneStatus;
+import io.upm.api.UnitSet;
+import io.upm.operations.ViewException;
+import io.upm.operations.plan.Risk;
+import io.upm.records.time.TypedDuration;
+import io.upm.records.time.TypedTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Plans the creation, the refresh and the expiry of a Clone. The runtime chooses between a snapshot
+ * and the bucket, and says in the Clone's status why it can do neither.
+ */
+public record ClonePlanner(NamespaceReader cluster, Instant now) {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /**
+   * Parses {@code spec.expiresAfter}. A bare number could mean days or seconds, so it is refused.
+   */
+  public static Optional<Duration> parseLifetime(String text) {
+    return Optional.of(text.strip())
+        .filter(typed -> !typed.matches("[\\d.]+"))
+        .flatMap(TypedDuration::parse)
+        .filter(Duration::isPositive);
+  }
+
+  /** Says what to write instead of a text that {@link #parseLifetime} refuses. */
+  public static String lifetimeAdvice(String text) {
+    return TypedDuration.advice(text, "a duration such as 90m, 12h or 3d");
+  }
+
+  /**
+   * Plans a new clone, which replaces a failed or expired one of its name.
+   *
+   * @throws ViewException if the name is taken, or the source doesn't exist
+   */
+  public OperationPlan create(String name, CloneSpec spec) {
+    if (!name.matches(Clone.NAME)) {
+      throw new ViewException(
+          ViewException.Kind.INVALID,
+          "The name \"%s\" is not allowed: use up to 50 lower-case letters, digits and dashes, starting with a letter."
+              .formatted(name));
+    }
+    checkInput(Optional.ofNullable(spec.mask()), Optional.ofNullable(spec.until()));
+    var plan = new OperationPlan();
+    Optional<Clone> existing = cluster.find(Clone.class, name);
+    requireFreeName(name, existing);
+    existing.map(ObjectWrite::delete).ifPresent(plan::write);
+    if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
+      cluster.require(UnitSet.class, spec.unitSet());
+      boolean isMasked =
+          spec.mask() != null
+              || cluster
+                  .find(Clone.class, spec.unitSet())
+                  .filter(source -> source.getSpec().mask() != null)
+                  .isPresent();
+      if (!isMasked) {
+        plan.risk(
+            Risk.Kind.WIDENS_ACCESS,
+            "The clone is not masked, so whoever may connect to it can read all data of %s."
+                .formatted(spec.unitSet()));
+      }
+    }
+    if (!spec.allowedNamespaces().isEmpty()) {
+      plan.risk(
+          Risk.Kind.WIDENS_ACCESS,
+          "These namespaces may copy all that the script leaves: %s."
+              .formatted(String.join(", ", spec.allowedNamespaces())));
+    }
+    var clone = new Clone();
+    clone.getMetadata().setName(name);
+    clone.getMetadata().setNamespace(cluster.namespace());
+    clone.setSpec(spec);
+    return plan.write(ObjectWrite.create(Clone.class, clone));
+  }
+
+  private void requireFreeName(String name, Optional<Clone> existing) {
+    if (existing.filter(clone -> !hasNoData(clone)).isPresent()) {
+      throw ViewException.withCommand(
+          ViewException.Kind.REFUSED,
+          "Clone %s exists already.".formatted(name),
+          "To replace its data, run: upm clone --refresh %s -n %s"
+              .formatted(name, cluster.namespace()));
+    }
+    if (cluster.find(UnitSet.class, name).filter(set -> !set.isClone()).isPresent()) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "UnitSet %s exists already, and a clone never overwrites data. The source comes first, and then the clone's name."
+              .formatted(name),
+          "A database with the name %s exists already.".formatted(name));
+    }
+  }
+
+  private static boolean hasNoData(Clone clone) {
+    return clone.settled() && clone.getStatus().data() == null;
+  }
+
+  /**
+   * Plans the replacement of a clone's data.
+   *
+   * @param until the time of the new data; empty for the present
+   * @param mask a new script; empty to keep the clone's
+   */
+  public OperationPlan refresh(Clone clone, Optional<String> until, Optional<String> mask) {
+    String name = requireUnexpired(clone);
+    checkInput(mask, until);
+    if (mask.isPresent() && clone.getSpec().mask() == null) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED,
+          "Clone %s has had unmasked data, so it can't get a script. Create another clone."
+              .formatted(name));
+    }
+    ObjectNode patch = patch(clone);
+    ObjectNode spec =
+        patch
+            .putObject("spec")
+            .put("refresh", now.toString())
+            .put("until", until.orElse(null))
+            .putNull("backup");
+    mask.ifPresent(script -> spec.put("mask", script));
+    var plan =
+        new OperationPlan()
+            .refuseIf(
+                !clone.settled(),
+                "Clone %s is being copied already. Another refresh would follow that one."
+                    .formatted(name));
+    if (!hasNoData(clone)) {
+      plan.risk(
+          Risk.Kind.LOSES_DATA,
+          "All changes that were made in %s are discarded, and its clients are disconnected once."
+              .formatted(name));
+    }
+    return plan.write(ObjectWrite.merge(clone, patch));
+  }
+
+  /** Plans that a clone expires after this time from now. */
+  public OperationPlan expireIn(Clone clone, Duration remaining) {
+    requireUnexpired(clone);
+    Duration lifetime =
+        Duration.between(
+            Instant.parse(clone.getMetadata().getCreationTimestamp()), now.plus(remaining));
+    ObjectNode patch = patch(clone);
+    patch.putObject("spec").put("expiresAfter", lifetime.toSeconds() + "s");
+    return new OperationPlan().write(ObjectWrite.merge(clone, patch));
+  }
+
+  /** Plans the deletion of a clone with its set and its volumes. */
+  public OperationPlan delete(Clone clone) {
+    var plan = new OperationPlan().write(ObjectWrite.delete(clone));
+    return hasNoData(clone) ? plan : plan.losesDataOf(clone.getMetadata().getName());
+  }
+
+  /** It applies only to this very object, whose status may change meanwhile. */
+  private static ObjectNode patch(Clone clone) {
+    ObjectNode patch = JSON.createObjectNode();
+    patch.putObject("metadata").put("uid", clone.getMetadata().getUid());
+    return patch;
+  }
+
+  private static String requireUnexpired(Clone clone) {
+    String name = clone.getMetadata().getName();
+    if (clone.getStatus() != null && clone.getStatus().phase() == CloneStatus.Phase.EXPIRED) {
+      throw new ViewException(
+          ViewException.Kind.REFUSED, "Clone %s has expired. Create it again.".formatted(name));
+    }
+    return name;
+  }
+
+  private void checkInput(Optional<String> mask, Optional<String> until) {
+    if (mask.filter(script -> script.isBlank() || script.length() > CloneSpec.MAX_MASK_LENGTH)
+        .isPresent()) {
+      throw ViewException.ofOption(
+          ViewException.Kind.INVALID,
+          "--mask",
+          "The script must have 1 to %d characters.".formatted(CloneSpec.MAX_MASK_LENGTH));
+    }
+    until.ifPresent(text -> {
+      Instant time =
+          TypedTime.parse(text.strip())
+              .orElseThrow(() ->
+                  ViewException.ofOption(
+                      ViewException.Kind.INVALID,
+                      "--until",
+                      "\"%s\" is not allowed: %s.".formatted(text, TypedTime.advice(text))));
+      if (time.isAfter(now)) {
+        throw ViewException.ofOption(
+            ViewException.Kind.REFUSED,
+            "--until",
+            "%s is in the future. Check the time zone.".formatted(time));
+      }
+    });
+  }
+}

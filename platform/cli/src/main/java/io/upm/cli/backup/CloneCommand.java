@@ -1,0 +1,287 @@
+package io.upm.cli.backup;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Clone;
+import io.upm.api.CloneSpec;
+import io.upm.cli.support.BaseCommand;
+import io.upm.cli.support.CliException;
+import io.upm.cli.support.Connection;
+import io.upm.cli.support.ExitCodes;
+import io.upm.cli.support.InputFiles;
+import io.upm.cli.support.PlanRunner;
+import io.upm.cli.support.RefusalOverride;
+import io.upm.cli.support.UserTerminal;
+import io.upm.cli.support.WaitOptions;
+import io.upm.cli.text.CloneText;
+import io.upm.operations.operation.GrowingPause;
+import io.upm.operations.operation.Poller;
+import io.upm.operations.planner.ClonePlanner;
+import io.upm.operations.planner.OperationPlan;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code upm clone}. */
+@Command(
+    name = "clone",
+    description = {
+      "Creates a copy of a UnitSet with its own passwords, which runs no jobs and takes no backups. It starts from a snapshot if the volumes have them, and otherwise from the bucket.",
+      "Without arguments, it lists the clones."
+    },
+    exitCodeList = {
+      ExitCodes.HELP_OK,
+      "1:it failed, or was not finished within --timeout",
+      ExitCodes.HELP_USAGE,
+      ExitCodes.HELP_NOT_FOUND,
+      ExitCodes.HELP_NO_CLUSTER
+    },
+    footer = {
+      "  upm clone orders dev --mask mask.sql --expires 3d",
+      "  upm clone --refresh dev",
+      "  upm clone shop/masked mine -n alice"
+    })
+public final class CloneCommand extends BaseCommand {
+  private static final List<String> CREATION_OPTIONS =
+      List.of(
+          "--backup",
+          "--via",
+          "--omit",
+          "--refresh-schedule",
+          "--time-zone",
+          "--allow-namespace",
+          "--dry-run");
+
+  @Mixin private final Connection connection = new Connection();
+  @Mixin private final WaitOptions waiting = new WaitOptions();
+  @Mixin final RefusalOverride override = new RefusalOverride();
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "[NAMESPACE/]SOURCE",
+      description =
+          "UnitSet to copy. With --refresh, --delete or only --expires, the name of a clone.")
+  private @Nullable String first;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Name of the new clone.")
+  private @Nullable String second;
+
+  @Option(
+      names = "--refresh",
+      description = "Replaces a clone's data by a new copy. Its address and its passwords stay.")
+  private boolean refresh;
+
+  @Option(names = "--delete", description = "Deletes a clone with its volumes.")
+  private boolean delete;
+
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Time of the data, with its zone. Default: the present.")
+  private @Nullable String until;
+
+  @Option(
+      names = "--mask",
+      paramLabel = "FILE",
+      description = "SQL script that masks the data before the first login.")
+  private @Nullable String maskFile;
+
+  @Option(
+      names = "--expires",
+      paramLabel = "DURATION",
+      description = "Deletes the clone after this time from now, such as 3d.")
+  private @Nullable String expires;
+
+  @Option(
+      names = "--backup",
+      paramLabel = "BACKUP",
+      description = "Name of a Backup to start from, such as a snapshot that is ready.")
+  private @Nullable String backup;
+
+  @Option(
+      names = "--via",
+      paramLabel = "snapshot|bucket",
+      description = "Where the data come from. Default: a snapshot if possible.")
+  private CloneSpec.@Nullable Method via;
+
+  @Option(
+      names = "--omit",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Clones although this kind of data is lost, such as unlogged-rows or memory-rows.")
+  private List<String> omit = List.of();
+
+  @Option(
+      names = "--refresh-schedule",
+      paramLabel = "CRON",
+      description = "When the clone's data are replaced, such as @daily.")
+  private @Nullable String refreshSchedule;
+
+  @Option(
+      names = "--time-zone",
+      paramLabel = "ZONE",
+      description = "Time zone of that schedule. Default: Etc/UTC.")
+  private @Nullable String timeZone;
+
+  @Option(
+      names = "--allow-namespace",
+      paramLabel = "NAMESPACE",
+      split = ",",
+      description = "Lets that namespace copy this masked clone. Can be repeated.")
+  private List<String> allowedNamespaces = List.of();
+
+  @Option(names = "--dry-run", description = "Prints the manifest instead of creating the clone.")
+  private boolean dryRun;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    checkUsage();
+    Optional<String> mask =
+        Optional.ofNullable(maskFile)
+            .map(file -> InputFiles.read("--mask", file, UserTerminal.of(spec)));
+    try (KubernetesClient client = connection.open()) {
+      var runner = new PlanRunner(client, connection.namespace(client), spec);
+      var planner = new ClonePlanner(runner.cluster(), Instant.now());
+      if (first == null) {
+        List<Clone> clones = runner.cluster().list(Clone.class, Map.of());
+        (clones.isEmpty()
+                ? List.of("Namespace %s has no clones.".formatted(runner.cluster().namespace()))
+                : CloneText.list(clones))
+            .forEach(runner::print);
+      } else if (second != null) {
+        create(runner, planner.create(second, newSpec(first, mask)), second);
+      } else {
+        change(runner, planner, runner.cluster().require(Clone.class, first), mask);
+      }
+      return ExitCodes.OK;
+    }
+  }
+
+  private void checkUsage() {
+    Predicate<String> isGiven = spec.commandLine().getParseResult()::hasMatchedOption;
+    boolean needsData = until != null || maskFile != null;
+    if (second != null
+        ? refresh || delete
+        : CREATION_OPTIONS.stream().anyMatch(isGiven) || (needsData && !refresh)) {
+      throw usage();
+    }
+    boolean changes = refresh || delete || expires != null;
+    if (second == null
+        && ((first != null) != changes || (delete && (refresh || expires != null)))) {
+      throw usage();
+    }
+    if (!allowedNamespaces.isEmpty() && maskFile == null) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "--allow-namespace needs --mask, because only masked data leave their namespace.");
+    }
+  }
+
+  private static CliException usage() {
+    return new CliException(
+        ExitCodes.USAGE,
+        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --expires or --delete. A refresh may have --until and --mask.");
+  }
+
+  private CloneSpec newSpec(String source, Optional<String> mask) {
+    String[] path = source.strip().split("/", 2);
+    lifetime();
+    return new CloneSpec(
+        path[path.length - 1],
+        path.length > 1 ? path[0] : null,
+        until,
+        backup,
+        via,
+        mask.orElse(null),
+        omit,
+        expires,
+        /* refresh= */ null,
+        refreshSchedule,
+        timeZone,
+        allowedNamespaces,
+        /* resources= */ null);
+  }
+
+  private Optional<Duration> lifetime() {
+    return Optional.ofNullable(expires)
+        .map(text ->
+            ClonePlanner.parseLifetime(text)
+                .orElseThrow(() ->
+                    new CliException(
+                        ExitCodes.USAGE,
+                        "--expires: \"%s\" is not allowed: %s."
+                            .formatted(text, ClonePlanner.lifetimeAdvice(text)))));
+  }
+
+  private void create(PlanRunner runner, OperationPlan plan, String name)
+      throws InterruptedException {
+    if (dryRun) {
+      runner.preview(plan);
+      runner.print(Serialization.asYaml(plan.writes().getLast().body()).stripTrailing());
+      return;
+    }
+    runner.run(plan);
+    runner.print("created Clone " + name);
+    await(runner, name);
+  }
+
+  private void change(PlanRunner runner, ClonePlanner planner, Clone clone, Optional<String> mask)
+      throws InterruptedException {
+    String name = clone.getMetadata().getName();
+    if (delete) {
+      runner.run(planner.delete(clone));
+      runner.print("deleted Clone " + name);
+      return;
+    }
+    Optional<OperationPlan> expiry =
+        lifetime().map(remaining -> planner.expireIn(clone, remaining));
+    Optional<OperationPlan> copy =
+        Optional.of(clone)
+            .filter(_ -> refresh)
+            .map(_ -> planner.refresh(clone, Optional.ofNullable(until), mask));
+    copy.ifPresent(runner::run);
+    expiry.ifPresent(runner::run);
+    if (refresh) {
+      runner.print("refreshing Clone " + name);
+      await(runner, name);
+    } else {
+      runner.print("Clone %s expires in %s.".formatted(name, expires));
+    }
+  }
+
+  private void await(PlanRunner runner, String name) throws InterruptedException {
+    if (!waiting.waits()) {
+      return;
+    }
+    Clone clone =
+        runner.await(
+            new GrowingPause(),
+            waiting.timeout(),
+            "upm clone",
+            () -> {
+              Clone live = runner.cluster().require(Clone.class, name);
+              return new Poller.Result<>(
+                  live,
+                  live.settled(),
+                  live.settled() || live.getStatus() == null ? "" : live.getStatus().message());
+            });
+    if (clone.getStatus().hasFailed() || clone.getStatus().data() == null) {
+      throw new CliException(ExitCodes.FAILURE, clone.getStatus().message());
+    }
+    CloneText.result(clone).forEach(runner::print);
+  }
+}
