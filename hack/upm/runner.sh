@@ -30,6 +30,10 @@ declare_tests() {
   step client_tools "client tools for tests" packages java
   step hub_mysql "MySQL for the hub's tests" packages java
   step previous_releases "earlier releases for tests" packages java
+  if any_due needs_snapshots && ((!FOREIGN)); then
+    step snapshots "volume snapshots for tests" "node go" "" node snapshots
+    on_nodes+=" snapshots"
+  fi
   if any_due needs_hub_mysql; then for_hub+=" hub_mysql"; fi
   if any_due needs_browser; then for_hub+=" browser"; fi
   if any_due needs_browser && ((HUB)); then on_nodes+=" browser"; fi

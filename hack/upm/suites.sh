@@ -11,6 +11,7 @@
 #   authors        In acceptance: it builds a plugin's project and needs no node.
 #   hub            In acceptance: it needs the hub on the nodes, a browser and the console's dependencies.
 #   two-clusters   In acceptance: it also needs a second cluster that is linked to that hub, as "./upm up --clusters 2" creates it.
+#   snapshots      In acceptance: it needs the StorageClass btrfs, whose volumes have snapshots.
 #   ipv6           In acceptance: it also runs on an IPv6-only node, as a target of the suite "ipv6" in the second tier.
 #   mysql, …       In acceptance: it needs the plugin in that folder, and that engine's image.
 
@@ -176,6 +177,8 @@ needs_hub() { [[ $1 =~ ^(demo|release|readme|upgrade)$ ]] || { runs_on_nodes "$1
 needs_second_cluster() { runs_on_nodes "$1" && has_tag "${1#*/}" two-clusters; }
 
 needs_hub_mysql() { [[ $1 =~ ^hub/(HubMysql|HubMigration|HubRunsOnMysql)IT$ ]]; }
+
+needs_snapshots() { has_tag "${1#*/}" snapshots; }
 
 needs_client_tools() { has_tag "${1#*/}" client-tools; }
 

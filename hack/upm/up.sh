@@ -22,6 +22,7 @@ run_up() {
   # Training an image's AOT cache takes eight times as long as it saves on a node that is only for trying UPM.
   if ((!FOREIGN)); then SKIP_TRAINING=1; fi
   declare_up do_java
+  if ((!FOREIGN)); then declare_snapshots; fi
   if ((HUB)); then step hub_address "web console" install; else stop_hub_forwarding; fi
   if ((CLUSTERS == 2)); then declare_second_cluster; fi
   if [[ $SAMPLE == none ]]; then
@@ -81,6 +82,12 @@ declare_up() {
   # Units that run already would ask for the new agent at once. A new node has none, so there the runtime can start earlier.
   if ((FOREIGN)) || [[ -e $KUBECONFIG_ADMIN ]]; then images+=" load_agent"; fi
   step install "UPM into the cluster" "$images"
+}
+
+# The first databases wait for it, so that their volumes have snapshots. Its programs compile while UPM is installed.
+declare_snapshots() {
+  step snapshots "volume snapshots" "node go" "" node snapshots --default
+  INSTALLED+=" snapshots"
 }
 
 run_build() {

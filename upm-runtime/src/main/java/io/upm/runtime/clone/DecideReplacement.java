@@ -59,9 +59,9 @@ record DecideReplacement(CloneRun run) {
       Optional<SnapshotState> state,
       Optional<SnapshotSupport> support) {}
 
-  CloneDecision stage(TemporarySet staging, Optional<UnitSet> source) {
+  CloneDecision stage(TemporarySet staging, Optional<String> volumeError, Optional<UnitSet> source) {
     if (staging.set().isPresent()) {
-      return run.follow(staging, () -> run.enter(Step.SNAPSHOTS));
+      return run.follow(staging, volumeError, () -> run.enter(Step.SNAPSHOTS));
     }
     return source
         .map(set ->
@@ -170,7 +170,7 @@ record DecideReplacement(CloneRun run) {
   /**
    * @param template the source, or else the staging set
    */
-  CloneDecision restore(TemporarySet own, Optional<UnitSet> template) {
+  CloneDecision restore(TemporarySet own, Optional<String> volumeError, Optional<UnitSet> template) {
     if (own.set().isEmpty()) {
       return template
           .map(set ->
@@ -179,7 +179,7 @@ record DecideReplacement(CloneRun run) {
           .orElseGet(this::sourceIsGone);
     }
     return Owners.controls(run.resource(), own.set().get())
-        ? run.follow(own, run::serve)
+        ? run.follow(own, volumeError, run::serve)
         : run.fail("Another UnitSet has taken the name %s.".formatted(run.name()));
   }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code upm selftest}, and checks that it deletes all its objects and no others. */
 @Tag("side-by-side")
+@Tag("snapshots")
 @Tag("postgresql")
 class SelfTestIT {
   @Test
@@ -40,10 +41,10 @@ class SelfTestIT {
       JsonNode report =
           report(
               new Tool(cluster.namespace)
-                  .run("selftest", "postgresql", "--store=s3", "-o=json")
+                  .run("selftest", "postgresql", "--store=s3", "--storage-class=btrfs", "-o=json")
                   .expect(0));
 
-      assertThat(report.findValuesAsText("result")).hasSize(9).containsOnly("passed");
+      assertThat(report.findValuesAsText("result")).hasSize(10).containsOnly("passed");
       assertThat(report.toString()).contains("the logs were restored up to");
       assertCleanedUp(cluster, report);
       try (Stream<Path> files = Files.walk(store.file("s3://backups/", "site"))) {

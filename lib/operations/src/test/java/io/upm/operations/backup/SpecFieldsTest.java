@@ -1,4 +1,6 @@
 package io.upm.operations.backup;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,4 +43,16 @@ class SpecFieldsTest {
     assertThat(SpecFields.keptBy(purpose, spec).propertyStream().map(Map.Entry::getKey))
         .containsExactly(kept.split(" ", -1));
   }
+
+@Test
+void cloneGetsNoCredentials() throws Exception {
+  JsonNode spec = new JsonMapper().readTree("""
+    {"serviceAccountName": "backups", "secret": {"name": "own"},
+     "env": [{"name": "TZ", "value": "UTC"}, {"name": "TOKEN", "valueFrom": {"secretKeyRef": {"name": "api", "key": "token"}}}],
+     "extraVolume": [{"volume": {"secret": {"secretName": "ldap"}}}, {"volume": {"projected": {}}}],
+     "parameters": {"work_mem": "8MB", "init_sql": "SELECT 1", "pg_hba": "ldapbindpasswd=${secret:ldap}"}}
+    """);
+
+  assertThat(SpecFields.keptBy(SpecFields.Purpose.CLONE, spec)).hasToString("{\"env\":[{\"name\":\"TZ\",\"value\":\"UTC\"}],\"parameters\":{\"work_mem\":\"8MB\"}}");
+}
 }

@@ -34,7 +34,13 @@ interface TestedDatabase {
   /** Restores a backup into a new set, and returns the name of its unit. */
   String restore(String location, Optional<Instant> until) throws InterruptedException;
 
-  /** Deletes both sets with their volumes, as far as they exist. */
+  /** Returns why the set's volumes have no snapshots. */
+Optional<String> snapshotObstacle();
+
+/** Clones the set from a new snapshot, and returns the name of the clone's unit. */
+String cloneFromSnapshot() throws InterruptedException;
+
+/** Deletes all sets with their volumes, as far as they exist. */
   void delete() throws InterruptedException;
 
   /** Returns the problems that status reports, each with its hint. It never fails. */

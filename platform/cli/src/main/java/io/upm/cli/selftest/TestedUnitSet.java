@@ -1,4 +1,7 @@
 package io.upm.cli.selftest;
+import io.upm.operations.planner.NamespaceReader;
+import io.upm.cli.backup.CloneCommand;
+import io.upm.runtime.snapshot.SnapshotSupport;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -56,6 +59,7 @@ final class TestedUnitSet implements TestedDatabase {
   private final String namespace;
   private final String name;
   private final String restoredName;
+private final String cloneName;
 
   TestedUnitSet(KubernetesClient client, NestedCommands commands, Engine engine, Desired desired) {
     this.client = client;
@@ -66,6 +70,7 @@ final class TestedUnitSet implements TestedDatabase {
     this.namespace = commands.namespace();
     this.name = engine.descriptor().engine();
     this.restoredName = name + "-restored";
+this.cloneName = name + "-clone";
   }
 
   @Override
@@ -173,8 +178,20 @@ final class TestedUnitSet implements TestedDatabase {
   }
 
   @Override
-  public void delete() throws InterruptedException {
-    for (String set : List.of(restoredName, name)) {
+public Optional<String> snapshotObstacle() {
+  return SnapshotSupport.read(new NamespaceReader(client, namespace), engine, Names.unit(name, 0), /* className= */ Optional.empty()) instanceof SnapshotSupport.Missing(String reason)
+     ? Optional.of("There are no snapshots, because %s.".formatted(reason)) : Optional.empty();
+}
+
+@Override
+public String cloneFromSnapshot() throws InterruptedException {
+  commands.run(new CloneCommand(), name, cloneName, "--via=snapshot");
+  return Names.unit(cloneName, 0);
+}
+
+@Override
+public void delete() throws InterruptedException {
+    for (String set : List.of(cloneName, restoredName, name)) {
       if (client.resources(UnitSet.class).inNamespace(namespace).withName(set).get() != null) {
         commands.run(new DeleteCommand(), set, "--delete-volumes", "--yes");
       }

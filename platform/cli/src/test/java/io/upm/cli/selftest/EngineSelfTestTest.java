@@ -52,7 +52,7 @@ class EngineSelfTestTest {
     "LOSES_LAST_ROW, failover, acme-1 lacks 1 of 30 acknowledged rows",
     "REJOINS_EMPTY, rejoin, acme-0 lacks 30 of 30 acknowledged rows",
     "IGNORES_LOGS, compare, restored-0 lacks 10 of 40 acknowledged rows",
-    "IGNORES_TARGET, compare, restored-0 has rows that were written after"
+    "IGNORES_TARGET, compare, restored-0 has rows that were written after", "SNAPSHOT_LACKS_LAST_ROW, snapshot, clone-0 lacks 1 of 60 acknowledged rows"
   })
   void faultFailsItsStepAndOnlyTheDeletionFollows(
       FaultyDatabase.Fault fault, String step, String message) {
@@ -89,10 +89,10 @@ class EngineSelfTestTest {
                     report(run(FaultyDatabase.Fault.NONE, WITH_CLOCK, skips), CLEANED),
                     Style.PLAIN)))
         .contains(
-            "ENGINE  CREATE  WRITE   FAILOVER  REJOIN  BACKUP   RESTORE  COMPARE  DELETE  TIME",
-            "acme    passed  passed  passed    passed  skipped  skipped  skipped  passed",
+            "ENGINE  CREATE  WRITE   FAILOVER  REJOIN  BACKUP   RESTORE  COMPARE  SNAPSHOT  DELETE  TIME",
+            "acme    passed  passed  passed    passed  skipped  skipped  skipped  passed    passed",
             "acme: backup, restore, compare skipped\n  Add --store.",
-            "The self-test passed. Steps: 5 passed, 0 failed, 3 skipped.");
+            "The self-test passed. Steps: 6 passed, 0 failed, 3 skipped.");
   }
 
   @Test
