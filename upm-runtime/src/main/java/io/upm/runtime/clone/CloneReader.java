@@ -70,7 +70,11 @@ final class CloneReader {
     CloneObjects objects = run.objects();
     return switch (run.attempt().step()) {
       case SOURCE -> decideSource(run);
-      case STAGING -> replacement.stage(TemporarySet.read(source, objects.staging()), volumeError(source, objects.staging()), sourceSet());
+      case STAGING ->
+          replacement.stage(
+              TemporarySet.read(source, objects.staging()),
+              volumeError(source, objects.staging()),
+              sourceSet());
       case SNAPSHOTS -> decideSnapshots(run);
       case REMOVAL ->
           replacement.remove(
@@ -78,7 +82,9 @@ final class CloneReader {
               own.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, name())),
               secrets(run));
       case RESTORE ->
-          replacement.restore(TemporarySet.read(own, name()), volumeError(own, name()),
+          replacement.restore(
+              TemporarySet.read(own, name()),
+              volumeError(own, name()),
               sourceSet().or(() -> source.find(UnitSet.class, objects.staging())));
       case RESTORE_IN_PLACE ->
           ownSet()
@@ -104,14 +110,28 @@ final class CloneReader {
   }
 
   /** A provisioner reports its errors only as Events. */
-private Optional<String> volumeError(NamespaceReader cluster, String set) {
-  return cluster.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, set)).stream()
-    .filter(claim -> claim.getSpec().getVolumeName() == null)
-    .flatMap(claim -> client.v1().events().inNamespace(cluster.namespace()).withFields(Map.of("involvedObject.uid", claim.getMetadata().getUid(), "reason", "ProvisioningFailed")).list().getItems().stream())
-    .map(event -> event.getMessage()).reduce((_, later) -> later);
-}
+  private Optional<String> volumeError(NamespaceReader cluster, String set) {
+    return cluster.list(PersistentVolumeClaim.class, Map.of(Names.LABEL_SET, set)).stream()
+        .filter(claim -> claim.getSpec().getVolumeName() == null)
+        .flatMap(claim ->
+            client
+                .v1()
+                .events()
+                .inNamespace(cluster.namespace())
+                .withFields(
+                    Map.of(
+                        "involvedObject.uid",
+                        claim.getMetadata().getUid(),
+                        "reason",
+                        "ProvisioningFailed"))
+                .list()
+                .getItems()
+                .stream())
+        .map(event -> event.getMessage())
+        .reduce((_, later) -> later);
+  }
 
-private CloneDecision decideSource(CloneRun run) {
+  private CloneDecision decideSource(CloneRun run) {
     String sourceName = resource.getSpec().unitSet();
     UnitSet set = sourceSet().orElse(null);
     if (set == null) {
@@ -144,12 +164,21 @@ private CloneDecision decideSource(CloneRun run) {
             units,
             Namesakes.of(set, units, ofSet).withoutEarlier(ofSet),
             support(source, set, PrimaryCall.primaryOf(set)));
-    Optional<Backup> lost = ofSet.stream().filter(one -> one.getMetadata().getName().equals(resource.getSpec().backup()) && one.getSpec().takesSnapshot())
-  .filter(one -> CatalogCodec.fromObject(one).isPresent() && SnapshotState.find(source, one.getMetadata().getName()).isEmpty()).findFirst();
-if (lost.isPresent()) {
-  return run.fail("VolumeSnapshot %s was deleted, so its Backup can't be cloned.".formatted(resource.getSpec().backup()));
-}
-String taken = run.objects().named("source");
+    Optional<Backup> lost =
+        ofSet.stream()
+            .filter(one ->
+                one.getMetadata().getName().equals(resource.getSpec().backup())
+                    && one.getSpec().takesSnapshot())
+            .filter(one ->
+                CatalogCodec.fromObject(one).isPresent()
+                    && SnapshotState.find(source, one.getMetadata().getName()).isEmpty())
+            .findFirst();
+    if (lost.isPresent()) {
+      return run.fail(
+          "VolumeSnapshot %s was deleted, so its Backup can't be cloned."
+              .formatted(resource.getSpec().backup()));
+    }
+    String taken = run.objects().named("source");
     return new DecideCloneSource(
             run,
             observed,

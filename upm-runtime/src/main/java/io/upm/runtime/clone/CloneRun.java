@@ -104,9 +104,10 @@ record CloneRun(Clone resource, Attempt attempt, Optional<CopiedData> data, Inst
    * Follows the restore of a set that exists.
    *
    * @param volumeError the provisioner's last error about one of its PVCs
- * @param onReady gives the decision once its server answers
+   * @param onReady gives the decision once its server answers
    */
-  CloneDecision follow(TemporarySet restored, Optional<String> volumeError, Supplier<CloneDecision> onReady) {
+  CloneDecision follow(
+      TemporarySet restored, Optional<String> volumeError, Supplier<CloneDecision> onReady) {
     if (restored.whyInvalid().isPresent()) {
       return fail("The copy of the source's spec is invalid: " + restored.whyInvalid().get());
     }
@@ -122,10 +123,15 @@ record CloneRun(Clone resource, Attempt attempt, Optional<CopiedData> data, Inst
       return onReady.get();
     }
     // Other errors, such as timeouts, are usual while a large volume is created.
-if (volumeError.filter(error -> error.contains("code = ResourceExhausted")).isPresent()) {
-  return fail("The storage has no capacity for its volume: " + volumeError.get().replaceFirst("(?s).* desc = ", ""));
-}
-String progress = volumeError.map("its volume can't be created yet: "::concat).orElseGet(() -> restored.progress(now));
+    if (volumeError.filter(error -> error.contains("code = ResourceExhausted")).isPresent()) {
+      return fail(
+          "The storage has no capacity for its volume: "
+              + volumeError.get().replaceFirst("(?s).* desc = ", ""));
+    }
+    String progress =
+        volumeError
+            .map("its volume can't be created yet: "::concat)
+            .orElseGet(() -> restored.progress(now));
     boolean isRestoring = ended.isEmpty() && !restored.restores().isEmpty();
     Instant since =
         Instant.parse(ended.map(GrpcCallStatus::completionTime).orElse(attempt.since()));

@@ -59,7 +59,8 @@ record DecideReplacement(CloneRun run) {
       Optional<SnapshotState> state,
       Optional<SnapshotSupport> support) {}
 
-  CloneDecision stage(TemporarySet staging, Optional<String> volumeError, Optional<UnitSet> source) {
+  CloneDecision stage(
+      TemporarySet staging, Optional<String> volumeError, Optional<UnitSet> source) {
     if (staging.set().isPresent()) {
       return run.follow(staging, volumeError, () -> run.enter(Step.SNAPSHOTS));
     }
@@ -170,7 +171,8 @@ record DecideReplacement(CloneRun run) {
   /**
    * @param template the source, or else the staging set
    */
-  CloneDecision restore(TemporarySet own, Optional<String> volumeError, Optional<UnitSet> template) {
+  CloneDecision restore(
+      TemporarySet own, Optional<String> volumeError, Optional<UnitSet> template) {
     if (own.set().isEmpty()) {
       return template
           .map(set ->

@@ -1,32 +1,38 @@
 package io.upm.runtime.clone;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.upm.runtime.backup.TemporarySet;
-import java.util.List;
-import io.upm.api.RestoreFromSpec;
-import io.upm.api.UnitSet;
-import java.time.Duration;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
-import java.util.Optional;
-import io.upm.api.Clone;
-import io.fabric8.kubernetes.client.utils.Serialization;
-import java.time.Instant;
-import io.upm.api.CloneStatus;
-import io.upm.api.CloneSpec;
 
-import org.junit.jupiter.api.Test;
-import io.upm.api.CloneStatus.Attempt;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.upm.api.Clone;
+import io.upm.api.CloneSpec;
+import io.upm.api.CloneStatus;
 import io.upm.api.CloneStatus.CopiedData;
 import io.upm.api.CloneStatus.Phase;
 import io.upm.api.CloneStatus.Step;
+import io.upm.api.RestoreFromSpec;
+import io.upm.api.UnitSet;
+import io.upm.runtime.backup.TemporarySet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class CloneLifecycleTest {
   private static final Instant CREATED = Instant.parse("2026-11-21T12:00:00Z");
-  private static final CopiedData OLD = new CopiedData(CloneSpec.Method.SNAPSHOT, "old", true, "1.2", null);
-  private static final CopiedData NEW = new CopiedData(CloneSpec.Method.SNAPSHOT, "new", true, "2.0", null);
+  private static final CopiedData OLD =
+      new CopiedData(CloneSpec.Method.SNAPSHOT, "old", true, "1.2", null);
+  private static final CopiedData NEW =
+      new CopiedData(CloneSpec.Method.SNAPSHOT, "new", true, "2.0", null);
 
-  private final Clone resource = Serialization.unmarshal("""
-      {"metadata": {"name": "dev", "namespace": "shop", "uid": "0123456789abcdef", "generation": 1, "creationTimestamp": "%s"}, "spec": {"unitSet": "orders"}}
-      """.formatted(CREATED), Clone.class);
+  private final Clone resource =
+      Serialization.unmarshal(
+          """
+          {"metadata": {"name": "dev", "namespace": "shop", "uid": "0123456789abcdef", "generation": 1, "creationTimestamp": "%s"}, "spec": {"unitSet": "orders"}}
+          """
+              .formatted(CREATED),
+          Clone.class);
   private Instant now = CREATED;
 
   @Test
@@ -63,7 +69,8 @@ class CloneLifecycleTest {
     assertThat(reverting.restoreFrom().snapshot()).isEqualTo("clone-0123456789ab-2-previous");
     assertThat(reverting.copy().version()).isEqualTo("1.2");
 
-    CloneStatus status = lifecycle().after(after(after(reverting.enter(Step.RESTORE)).serve()).enter(Step.DONE));
+    CloneStatus status =
+        lifecycle().after(after(after(reverting.enter(Step.RESTORE)).serve()).enter(Step.DONE));
 
     assertThat(status.phase()).isEqualTo(Phase.READY);
     assertThat(status.data()).isEqualTo(OLD);
@@ -73,9 +80,11 @@ class CloneLifecycleTest {
 
   @Test
   void failedWayBackNamesTheSnapshotWithThePreviousData() {
-    CloneRun reverting = after(after(restoringRefresh().fail("The pool is full.")).enter(Step.RESTORE));
+    CloneRun reverting =
+        after(after(restoringRefresh().fail("The pool is full.")).enter(Step.RESTORE));
 
-    CloneStatus status = lifecycle().after(after(reverting.fail("It is still full.")).enter(Step.DONE));
+    CloneStatus status =
+        lifecycle().after(after(reverting.fail("It is still full.")).enter(Step.DONE));
 
     assertThat(status.phase()).isEqualTo(Phase.FAILED);
     assertThat(status.message()).contains("VolumeSnapshot clone-0123456789ab-2-previous");
@@ -85,11 +94,20 @@ class CloneLifecycleTest {
   void neverTakesTheNameOfAnotherSetOrItsVolumes() {
     var step = new DecideReplacement(lifecycle().run().orElseThrow());
     var other = new UnitSet();
-    var claim = new PersistentVolumeClaimBuilder().withNewMetadata().withName("dev-0-data").endMetadata().build();
+    var claim =
+        new PersistentVolumeClaimBuilder()
+            .withNewMetadata()
+            .withName("dev-0-data")
+            .endMetadata()
+            .build();
 
-    for (CloneDecision decision : List.of(
-        step.remove(new TemporarySet(Optional.of(other), Optional.empty(), List.of(), List.of()), List.of(), List.of()),
-        step.remove(TemporarySet.NONE, List.of(claim), List.of()))) {
+    for (CloneDecision decision :
+        List.of(
+            step.remove(
+                new TemporarySet(Optional.of(other), Optional.empty(), List.of(), List.of()),
+                List.of(),
+                List.of()),
+            step.remove(TemporarySet.NONE, List.of(claim), List.of()))) {
       assertThat(decision.attempt().failure()).contains("another name");
       assertThat(decision.writes()).isEmpty();
     }
@@ -108,7 +126,11 @@ class CloneLifecycleTest {
   private CloneRun restoringRefresh() {
     becomeReady();
     setSpec("\"refresh\": \"again\"");
-    return after(lifecycle().run().orElseThrow().enter(Step.RESTORE, NEW, RestoreFromSpec.ofSnapshot("new", null)));
+    return after(
+        lifecycle()
+            .run()
+            .orElseThrow()
+            .enter(Step.RESTORE, NEW, RestoreFromSpec.ofSnapshot("new", null)));
   }
 
   private void becomeReady() {
@@ -123,7 +145,9 @@ class CloneLifecycleTest {
   }
 
   private void setSpec(String fields) {
-    resource.setSpec(Serialization.unmarshal("{\"unitSet\": \"orders\", %s}".formatted(fields), CloneSpec.class));
+    resource.setSpec(
+        Serialization.unmarshal(
+            "{\"unitSet\": \"orders\", %s}".formatted(fields), CloneSpec.class));
   }
 
   private CloneLifecycle lifecycle() {

@@ -1,8 +1,9 @@
 package io.upm.runtime.snapshot;
-import java.time.Instant;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Instant;
 
 /** Builds VolumeSnapshots as their controller reports them. */
 public final class Snapshots {
@@ -12,12 +13,24 @@ public final class Snapshots {
 
   public static SnapshotSupport.Available volume(String storageClass, String capacity) {
     return new SnapshotSupport.Available(
-        new PersistentVolumeClaimBuilder().withNewMetadata().withName("orders-0-data").endMetadata().withNewSpec().withStorageClassName(storageClass).endSpec()
-            .withNewStatus().addToCapacity("storage", new Quantity(capacity)).endStatus().build(), "fast");
+        new PersistentVolumeClaimBuilder()
+            .withNewMetadata()
+            .withName("orders-0-data")
+            .endMetadata()
+            .withNewSpec()
+            .withStorageClassName(storageClass)
+            .endSpec()
+            .withNewStatus()
+            .addToCapacity("storage", new Quantity(capacity))
+            .endStatus()
+            .build(),
+        "fast");
   }
 
   public static SnapshotState ready(String name, String storageClass, String capacity) {
-    return reported(volume(storageClass, capacity).snapshot(new ObjectMetaBuilder().withName(name).build()), new VolumeSnapshot.Status(true, CREATED.toString(), null, "content", null));
+    return reported(
+        volume(storageClass, capacity).snapshot(new ObjectMetaBuilder().withName(name).build()),
+        new VolumeSnapshot.Status(true, CREATED.toString(), null, "content", null));
   }
 
   public static SnapshotState reported(VolumeSnapshot snapshot, VolumeSnapshot.Status status) {

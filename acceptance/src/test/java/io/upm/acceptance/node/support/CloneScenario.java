@@ -1,17 +1,16 @@
 package io.upm.acceptance.node.support;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Set;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.upm.api.CloneStatus;
 import java.io.IOException;
 import java.net.ConnectException;
-import org.junit.jupiter.api.io.TempDir;
-import io.upm.api.CloneStatus;
 import java.nio.file.Path;
 import java.util.Map;
-
+import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import java.sql.Connection;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Clones of a SQL engine, as a user creates, masks, shares and refreshes them. */
 public abstract class CloneScenario {
@@ -22,7 +21,8 @@ public abstract class CloneScenario {
   }
 
   @Test
-  void cloneFromSnapshotsHasEveryRowAndIsRefreshedAtItsAddress(@TempDir Path directory) throws Exception {
+  void cloneFromSnapshotsHasEveryRowAndIsRefreshedAtItsAddress(@TempDir Path directory)
+      throws Exception {
     try (var set = new ClonedSet("acceptance-clone", engine, 2, "btrfs", directory)) {
       try (var writer = NumberedWriter.start(set.source.site.readWrite(), 20_000)) {
         set.cluster.await("some writes", () -> writer.acknowledgedSoFar() > 20);
@@ -30,7 +30,9 @@ public abstract class CloneScenario {
         assertThat(set.upm("clone", "orders", "dev").expect(0).out()).contains("from a snapshot");
         assertHasRows(set, before);
         assertHasOwnLogins(set);
-        assertThat(set.filesWith("dev", ClonedSet.PLANTED)).as("the search finds unmasked values").isNotEmpty();
+        assertThat(set.filesWith("dev", ClonedSet.PLANTED))
+            .as("the search finds unmasked values")
+            .isNotEmpty();
         assertThat(set.filesWith("dev", set.source.site.password())).isEmpty();
 
         Map<String, String> secret = connectionSecret(set);
@@ -43,36 +45,94 @@ public abstract class CloneScenario {
         set.sql("dev", "CREATE TABLE migrated (id int PRIMARY KEY)");
         assertThat(writer.errors()).isEmpty();
       }
-      assertThat(set.source.sql("shop", set.source.isMysql ? "SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%'" : "SELECT count(*) FROM pg_stat_replication")).containsExactly("1");
+      assertThat(
+              set.source.sql(
+                  "shop",
+                  set.source.isMysql
+                      ? "SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%'"
+                      : "SELECT count(*) FROM pg_stat_replication"))
+          .containsExactly("1");
       set.awaitCleanup();
       assertKeepsItsDataAtARestart(set);
 
       set.upm("clone", "dev", "--expires", "1s").expect(0);
-      set.cluster.await("the expiry", () -> set.status("dev").phase() == CloneStatus.Phase.EXPIRED
-          && set.cluster.client.persistentVolumeClaims().inNamespace(set.cluster.namespace).withName("dev-0-data").get() == null);
+      set.cluster.await(
+          "the expiry",
+          () ->
+              set.status("dev").phase() == CloneStatus.Phase.EXPIRED
+                  && set.cluster
+                          .client
+                          .persistentVolumeClaims()
+                          .inNamespace(set.cluster.namespace)
+                          .withName("dev-0-data")
+                          .get()
+                      == null);
     }
   }
 
   @Test
-  void maskedCloneHasNoOriginalValueAndFeedsAllowedNamespaces(@TempDir Path directory) throws Exception {
+  void maskedCloneHasNoOriginalValueAndFeedsAllowedNamespaces(@TempDir Path directory)
+      throws Exception {
     try (var set = new ClonedSet("acceptance-mask", engine, 1, "btrfs", directory);
         Cluster allowed = Cluster.inNamespace("acceptance-mask-team-" + engine)) {
-      assertThat(set.upm("clone", "orders", "dev", "--mask", set.script("SELECT 1;\nUPDATE customers SET id = email;\n")).expect(1).err())
-          .contains("The masking script failed", "line 2").doesNotContain(ClonedSet.PLANTED);
-      assertThat(set.upm("clone", "orders", "dev", "--mask", set.script("BEGIN;\nUPDATE customers SET email = NULL;")).expect(1).err()).contains("transaction");
-      set.cluster.await("the unmasked volume is deleted", () -> set.cluster.find("Unit", "dev-0").isEmpty());
+      assertThat(
+              set.upm(
+                      "clone",
+                      "orders",
+                      "dev",
+                      "--mask",
+                      set.script("SELECT 1;\nUPDATE customers SET id = email;\n"))
+                  .expect(1)
+                  .err())
+          .contains("The masking script failed", "line 2")
+          .doesNotContain(ClonedSet.PLANTED);
+      assertThat(
+              set.upm(
+                      "clone",
+                      "orders",
+                      "dev",
+                      "--mask",
+                      set.script("BEGIN;\nUPDATE customers SET email = NULL;"))
+                  .expect(1)
+                  .err())
+          .contains("transaction");
+      set.cluster.await(
+          "the unmasked volume is deleted", () -> set.cluster.find("Unit", "dev-0").isEmpty());
 
-      set.upm("clone", "orders", "dev", "--mask", set.script(ClonedSet.MASK), "--allow-namespace", allowed.namespace).expect(0);
+      set.upm(
+              "clone",
+              "orders",
+              "dev",
+              "--mask",
+              set.script(ClonedSet.MASK),
+              "--allow-namespace",
+              allowed.namespace)
+          .expect(0);
       assertIsMasked(set);
       set.sql("dev", "UPDATE customers SET email = 'changed' WHERE id = 1");
       assertThat(set.sql("dev", "SELECT email FROM changes")).containsExactly("user1@example.org");
 
-      assertThat(set.upm("clone", "--refresh", "dev", "--mask", set.script("UPDATE nowhere SET email = NULL;")).expect(1).err()).contains("has kept its data");
-      assertThat(set.sql("dev", "SELECT email FROM customers WHERE id = 1")).containsExactly("changed");
+      assertThat(
+              set.upm(
+                      "clone",
+                      "--refresh",
+                      "dev",
+                      "--mask",
+                      set.script("UPDATE nowhere SET email = NULL;"))
+                  .expect(1)
+                  .err())
+          .contains("has kept its data");
+      assertThat(set.sql("dev", "SELECT email FROM customers WHERE id = 1"))
+          .containsExactly("changed");
 
-      assertThat(ClonedSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine").expect(1).err()).contains("allowedNamespaces");
+      assertThat(
+              ClonedSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine")
+                  .expect(1)
+                  .err())
+          .contains("allowedNamespaces");
       ClonedSet.upm(allowed, "clone", set.cluster.namespace + "/dev", "mine").expect(0);
-      assertThat(set.sql(allowed, "mine", "SELECT email FROM customers WHERE id < 3 ORDER BY id")).containsExactly("changed", "user2@example.org");
+      assertThat(set.sql(allowed, "mine", "SELECT email FROM customers WHERE id < 3 ORDER BY id"))
+          .containsExactly("changed", "user2@example.org");
       set.awaitCleanup();
     }
   }
@@ -81,12 +141,19 @@ public abstract class CloneScenario {
   void cloneStaysClosedIfItsAgentIsKilledInTheMasking(@TempDir Path directory) throws Exception {
     try (var set = new ClonedSet("acceptance-mask-kill", engine, 1, "btrfs", directory)) {
       String pause = set.source.isMysql ? "DO SLEEP(8);\n" : "SELECT pg_sleep(8);\n";
-      set.upm("clone", "orders", "dev", "--no-wait", "--mask", set.script(pause + ClonedSet.MASK)).expect(0);
-      set.cluster.await("the script runs", () -> set.status("dev") != null && set.status("dev").message().contains("masking script"));
-      assertThatThrownBy(() -> set.sql("dev", "SELECT 1")).hasRootCauseInstanceOf(ConnectException.class);
+      set.upm("clone", "orders", "dev", "--no-wait", "--mask", set.script(pause + ClonedSet.MASK))
+          .expect(0);
+      set.cluster.await(
+          "the script runs",
+          () ->
+              set.status("dev") != null && set.status("dev").message().contains("masking script"));
+      assertThatThrownBy(() -> set.sql("dev", "SELECT 1"))
+          .hasRootCauseInstanceOf(ConnectException.class);
       set.cluster.kill("dev-0", engine, "java");
       set.cluster.await("the clone is ready", () -> set.status("dev").phase().isIdle());
-      assertThat(set.status("dev").phase()).as(set.status("dev").message()).isEqualTo(CloneStatus.Phase.READY);
+      assertThat(set.status("dev").phase())
+          .as(set.status("dev").message())
+          .isEqualTo(CloneStatus.Phase.READY);
       assertIsMasked(set);
     }
   }
@@ -94,12 +161,17 @@ public abstract class CloneScenario {
   @Test
   void cloneWithoutSnapshotsUsesTheBucket(@TempDir Path directory) throws Exception {
     try (var set = new ClonedSet("acceptance-clone-bucket", engine, 1, "standard", directory)) {
-      assertThat(set.upm("clone", "orders", "dev", "--mask", set.script(ClonedSet.MASK)).expect(0).out()).contains("from the bucket", "no CSI driver");
+      assertThat(
+              set.upm("clone", "orders", "dev", "--mask", set.script(ClonedSet.MASK))
+                  .expect(0)
+                  .out())
+          .contains("from the bucket", "no CSI driver");
       assertIsMasked(set);
       assertHasOwnLogins(set);
 
       set.sql("dev", "DELETE FROM customers WHERE id = 1");
-      set.upm("clone", "--refresh", "dev", "--mask", set.script("UPDATE nowhere SET email = NULL;")).expect(1);
+      set.upm("clone", "--refresh", "dev", "--mask", set.script("UPDATE nowhere SET email = NULL;"))
+          .expect(1);
       set.cluster.awaitReady("dev", 1);
       assertThat(set.sql("dev", "SELECT count(*) FROM customers")).containsExactly("799");
 
@@ -110,7 +182,10 @@ public abstract class CloneScenario {
   }
 
   private static void assertHasRows(ClonedSet set, Set<Long> acknowledged) throws IOException {
-    assertThat(NumberedWriter.missing(set.source.site.ledgerOf("dev", set.cluster.podAddress("dev-0")), acknowledged)).isEmpty();
+    assertThat(
+            NumberedWriter.missing(
+                set.source.site.ledgerOf("dev", set.cluster.podAddress("dev-0")), acknowledged))
+        .isEmpty();
   }
 
   private static void assertHasOwnLogins(ClonedSet set) {
@@ -120,7 +195,8 @@ public abstract class CloneScenario {
   }
 
   private static void assertIsMasked(ClonedSet set) {
-    assertThat(set.sql("dev", "SELECT count(*) FROM customers WHERE email LIKE 'user%'")).containsExactly("800");
+    assertThat(set.sql("dev", "SELECT count(*) FROM customers WHERE email LIKE 'user%'"))
+        .containsExactly("800");
     assertThat(set.filesWith("dev", ClonedSet.PLANTED)).isEmpty();
   }
 
@@ -131,6 +207,12 @@ public abstract class CloneScenario {
   }
 
   private static Map<String, String> connectionSecret(ClonedSet set) {
-    return set.cluster.client.secrets().inNamespace(set.cluster.namespace).withName("dev-admin-connection").require().getData();
+    return set.cluster
+        .client
+        .secrets()
+        .inNamespace(set.cluster.namespace)
+        .withName("dev-admin-connection")
+        .require()
+        .getData();
   }
 }

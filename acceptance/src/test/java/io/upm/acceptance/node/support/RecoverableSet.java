@@ -70,14 +70,14 @@ final class RecoverableSet implements AutoCloseable {
   }
 
   List<String> sqlAt(String host, String database, String... statements) {
-  return sqlAs(host, database, site.administrator(), site.password(), statements);
-}
+    return sqlAs(host, database, site.administrator(), site.password(), statements);
+  }
 
-List<String> sqlAs(String host, String database, String user, String password, String... statements) {
+  List<String> sqlAs(
+      String host, String database, String user, String password, String... statements) {
     String url = "jdbc:%s://%s/%s".formatted(isMysql ? "mysql" : "postgresql", host, database);
     var values = new ArrayList<String>();
-    try (Connection connection =
-            DriverManager.getConnection(url, user, password);
+    try (Connection connection = DriverManager.getConnection(url, user, password);
         var statement = connection.createStatement()) {
       for (String text : statements) {
         if (statement.execute(text)) {

@@ -1,13 +1,14 @@
 package io.upm.agent.state;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.io.IOException;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.util.stream.Stream;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CopiedVolumeTest {
   @TempDir Path volume;
@@ -18,7 +19,8 @@ class CopiedVolumeTest {
 
     new CopiedVolume(volume).setAside("first");
 
-    assertThat(files()).containsExactlyInAnyOrder(".upm-origin", ".snapshot-copy/data/PG_VERSION", "lost+found/1");
+    assertThat(files())
+        .containsExactlyInAnyOrder(".upm-origin", ".snapshot-copy/data/PG_VERSION", "lost+found/1");
 
     FileTrees.delete(volume.resolve(".snapshot-copy"));
     write(".upm/instance.json", "data/own");
@@ -28,7 +30,8 @@ class CopiedVolumeTest {
 
     new CopiedVolume(volume).setAside("second");
 
-    assertThat(files()).containsExactlyInAnyOrder(".upm-origin", ".snapshot-copy/data/own", "lost+found/1");
+    assertThat(files())
+        .containsExactlyInAnyOrder(".upm-origin", ".snapshot-copy/data/own", "lost+found/1");
   }
 
   @Test
@@ -37,7 +40,11 @@ class CopiedVolumeTest {
 
     new CopiedVolume(volume).setAside("first");
 
-    assertThat(files()).containsExactlyInAnyOrder(".upm-origin", ".snapshot-copy/data/PG_VERSION", ".snapshot-copy/settings.d/standby.conf");
+    assertThat(files())
+        .containsExactlyInAnyOrder(
+            ".upm-origin",
+            ".snapshot-copy/data/PG_VERSION",
+            ".snapshot-copy/settings.d/standby.conf");
   }
 
   private void write(String... names) throws IOException {
@@ -49,7 +56,9 @@ class CopiedVolumeTest {
 
   private List<String> files() throws IOException {
     try (Stream<Path> all = Files.walk(volume)) {
-      return all.filter(Files::isRegularFile).map(file -> volume.relativize(file).toString()).toList();
+      return all.filter(Files::isRegularFile)
+          .map(file -> volume.relativize(file).toString())
+          .toList();
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.upm.operations.backup;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.UnitSetSpec;
@@ -44,15 +44,20 @@ class SpecFieldsTest {
         .containsExactly(kept.split(" ", -1));
   }
 
-@Test
-void cloneGetsNoCredentials() throws Exception {
-  JsonNode spec = new JsonMapper().readTree("""
-    {"serviceAccountName": "backups", "secret": {"name": "own"},
-     "env": [{"name": "TZ", "value": "UTC"}, {"name": "TOKEN", "valueFrom": {"secretKeyRef": {"name": "api", "key": "token"}}}],
-     "extraVolume": [{"volume": {"secret": {"secretName": "ldap"}}}, {"volume": {"projected": {}}}],
-     "parameters": {"work_mem": "8MB", "init_sql": "SELECT 1", "pg_hba": "ldapbindpasswd=${secret:ldap}"}}
-    """);
+  @Test
+  void cloneGetsNoCredentials() throws Exception {
+    JsonNode spec =
+        new JsonMapper()
+            .readTree(
+                """
+                {"serviceAccountName": "backups", "secret": {"name": "own"},
+                 "env": [{"name": "TZ", "value": "UTC"}, {"name": "TOKEN", "valueFrom": {"secretKeyRef": {"name": "api", "key": "token"}}}],
+                 "extraVolume": [{"volume": {"secret": {"secretName": "ldap"}}}, {"volume": {"projected": {}}}],
+                 "parameters": {"work_mem": "8MB", "init_sql": "SELECT 1", "pg_hba": "ldapbindpasswd=${secret:ldap}"}}
+                """);
 
-  assertThat(SpecFields.keptBy(SpecFields.Purpose.CLONE, spec)).hasToString("{\"env\":[{\"name\":\"TZ\",\"value\":\"UTC\"}],\"parameters\":{\"work_mem\":\"8MB\"}}");
-}
+    assertThat(SpecFields.keptBy(SpecFields.Purpose.CLONE, spec))
+        .hasToString(
+            "{\"env\":[{\"name\":\"TZ\",\"value\":\"UTC\"}],\"parameters\":{\"work_mem\":\"8MB\"}}");
+  }
 }

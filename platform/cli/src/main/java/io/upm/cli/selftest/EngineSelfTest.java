@@ -29,7 +29,9 @@ final class EngineSelfTest {
     REJOIN,
     BACKUP,
     RESTORE,
-    COMPARE, SNAPSHOT, DELETE;
+    COMPARE,
+    SNAPSHOT,
+    DELETE;
 
     String text() {
       return name().toLowerCase(Locale.ROOT);
@@ -98,7 +100,7 @@ final class EngineSelfTest {
       case FAILOVER, REJOIN -> skips.failover().or(() -> failure);
       case BACKUP, RESTORE, COMPARE -> skips.backup().or(() -> failure);
       case SNAPSHOT -> failure.or(database::snapshotObstacle);
-// It also runs after a failure, because the next engine needs the capacity.
+      // It also runs after a failure, because the next engine needs the capacity.
       case DELETE -> skips.deletion().or(() -> failure.filter(_ -> steps.isInterrupted()));
     };
   }
@@ -116,7 +118,7 @@ final class EngineSelfTest {
       case BACKUP -> backUp();
       case RESTORE -> restore();
       case COMPARE -> compare();
-case SNAPSHOT -> cloneFromSnapshot();
+      case SNAPSHOT -> cloneFromSnapshot();
       case DELETE -> {
         database.delete();
         yield "The Pods and PVCs are deleted.";
@@ -200,14 +202,15 @@ case SNAPSHOT -> cloneFromSnapshot();
   }
 
   private String cloneFromSnapshot() throws InterruptedException {
-  primary = database.primary().orElse(primary);
-  client.write(primary);
-  String unit = database.cloneFromSnapshot();
-  ledger.verify(unit, read(unit));
-  return "%s was created from a snapshot, and has all %d acknowledged rows.".formatted(unit, ledger.acknowledgedCount());
-}
+    primary = database.primary().orElse(primary);
+    client.write(primary);
+    String unit = database.cloneFromSnapshot();
+    ledger.verify(unit, read(unit));
+    return "%s was created from a snapshot, and has all %d acknowledged rows."
+        .formatted(unit, ledger.acknowledgedCount());
+  }
 
-private Set<String> read(String unit) throws InterruptedException {
+  private Set<String> read(String unit) throws InterruptedException {
     return retry(QUERY_ATTEMPTS, () -> client.read(unit));
   }
 

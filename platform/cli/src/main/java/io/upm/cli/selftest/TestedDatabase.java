@@ -35,12 +35,12 @@ interface TestedDatabase {
   String restore(String location, Optional<Instant> until) throws InterruptedException;
 
   /** Returns why the set's volumes have no snapshots. */
-Optional<String> snapshotObstacle();
+  Optional<String> snapshotObstacle();
 
-/** Clones the set from a new snapshot, and returns the name of the clone's unit. */
-String cloneFromSnapshot() throws InterruptedException;
+  /** Clones the set from a new snapshot, and returns the name of the clone's unit. */
+  String cloneFromSnapshot() throws InterruptedException;
 
-/** Deletes all sets with their volumes, as far as they exist. */
+  /** Deletes all sets with their volumes, as far as they exist. */
   void delete() throws InterruptedException;
 
   /** Returns the problems that status reports, each with its hint. It never fails. */

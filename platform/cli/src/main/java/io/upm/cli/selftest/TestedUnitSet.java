@@ -1,7 +1,4 @@
 package io.upm.cli.selftest;
-import io.upm.operations.planner.NamespaceReader;
-import io.upm.cli.backup.CloneCommand;
-import io.upm.runtime.snapshot.SnapshotSupport;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,6 +9,7 @@ import io.upm.api.EngineContainer;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.cli.backup.BackupCommand;
+import io.upm.cli.backup.CloneCommand;
 import io.upm.cli.backup.RestoreCommand;
 import io.upm.cli.change.CreateCommand;
 import io.upm.cli.change.DeleteCommand;
@@ -25,10 +23,12 @@ import io.upm.operations.ViewException;
 import io.upm.operations.operation.SetChangeProgress;
 import io.upm.operations.operation.TargetReader;
 import io.upm.operations.operation.WaitMessages;
+import io.upm.operations.planner.NamespaceReader;
 import io.upm.operations.status.ClusterReader;
 import io.upm.operations.status.CrashLog;
 import io.upm.operations.status.StatusAssembly;
 import io.upm.runtime.engine.Engine;
+import io.upm.runtime.snapshot.SnapshotSupport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class TestedUnitSet implements TestedDatabase {
   private final String namespace;
   private final String name;
   private final String restoredName;
-private final String cloneName;
+  private final String cloneName;
 
   TestedUnitSet(KubernetesClient client, NestedCommands commands, Engine engine, Desired desired) {
     this.client = client;
@@ -70,7 +70,7 @@ private final String cloneName;
     this.namespace = commands.namespace();
     this.name = engine.descriptor().engine();
     this.restoredName = name + "-restored";
-this.cloneName = name + "-clone";
+    this.cloneName = name + "-clone";
   }
 
   @Override
@@ -178,19 +178,25 @@ this.cloneName = name + "-clone";
   }
 
   @Override
-public Optional<String> snapshotObstacle() {
-  return SnapshotSupport.read(new NamespaceReader(client, namespace), engine, Names.unit(name, 0), /* className= */ Optional.empty()) instanceof SnapshotSupport.Missing(String reason)
-     ? Optional.of("There are no snapshots, because %s.".formatted(reason)) : Optional.empty();
-}
+  public Optional<String> snapshotObstacle() {
+    return SnapshotSupport.read(
+                new NamespaceReader(client, namespace),
+                engine,
+                Names.unit(name, 0),
+                /* className= */ Optional.empty())
+            instanceof SnapshotSupport.Missing(String reason)
+        ? Optional.of("There are no snapshots, because %s.".formatted(reason))
+        : Optional.empty();
+  }
 
-@Override
-public String cloneFromSnapshot() throws InterruptedException {
-  commands.run(new CloneCommand(), name, cloneName, "--via=snapshot");
-  return Names.unit(cloneName, 0);
-}
+  @Override
+  public String cloneFromSnapshot() throws InterruptedException {
+    commands.run(new CloneCommand(), name, cloneName, "--via=snapshot");
+    return Names.unit(cloneName, 0);
+  }
 
-@Override
-public void delete() throws InterruptedException {
+  @Override
+  public void delete() throws InterruptedException {
     for (String set : List.of(cloneName, restoredName, name)) {
       if (client.resources(UnitSet.class).inNamespace(namespace).withName(set).get() != null) {
         commands.run(new DeleteCommand(), set, "--delete-volumes", "--yes");

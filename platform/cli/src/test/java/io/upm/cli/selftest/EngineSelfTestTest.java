@@ -52,7 +52,8 @@ class EngineSelfTestTest {
     "LOSES_LAST_ROW, failover, acme-1 lacks 1 of 30 acknowledged rows",
     "REJOINS_EMPTY, rejoin, acme-0 lacks 30 of 30 acknowledged rows",
     "IGNORES_LOGS, compare, restored-0 lacks 10 of 40 acknowledged rows",
-    "IGNORES_TARGET, compare, restored-0 has rows that were written after", "SNAPSHOT_LACKS_LAST_ROW, snapshot, clone-0 lacks 1 of 60 acknowledged rows"
+    "IGNORES_TARGET, compare, restored-0 has rows that were written after",
+    "SNAPSHOT_LACKS_LAST_ROW, snapshot, clone-0 lacks 1 of 60 acknowledged rows"
   })
   void faultFailsItsStepAndOnlyTheDeletionFollows(
       FaultyDatabase.Fault fault, String step, String message) {

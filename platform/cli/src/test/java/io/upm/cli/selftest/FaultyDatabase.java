@@ -19,7 +19,9 @@ final class FaultyDatabase implements TestedDatabase {
     REFUSES_FIRST_WRITE_AFTER_FAILOVER,
     REJOINS_EMPTY,
     IGNORES_LOGS,
-    IGNORES_TARGET, SNAPSHOT_LACKS_LAST_ROW }
+    IGNORES_TARGET,
+    SNAPSHOT_LACKS_LAST_ROW
+  }
 
   static final SelfTestProfile PROFILE =
       SelfTestProfile.of(
@@ -70,8 +72,10 @@ final class FaultyDatabase implements TestedDatabase {
   }
 
   private List<String> rowsOf(String unit) {
-    if (unit.equals("clone-0")) { return rows.subList(0, rows.size() - (fault == Fault.SNAPSHOT_LACKS_LAST_ROW ? 1 : 0)); }
-if (unit.equals("restored-0")) {
+    if (unit.equals("clone-0")) {
+      return rows.subList(0, rows.size() - (fault == Fault.SNAPSHOT_LACKS_LAST_ROW ? 1 : 0));
+    }
+    if (unit.equals("restored-0")) {
       return restored;
     }
     return stopped && unit.equals("acme-0") && fault == Fault.REJOINS_EMPTY ? List.of() : rows;
@@ -104,13 +108,17 @@ if (unit.equals("restored-0")) {
   public void start(String unit) {}
 
   @Override
-public Optional<String> snapshotObstacle() { return Optional.empty(); }
+  public Optional<String> snapshotObstacle() {
+    return Optional.empty();
+  }
 
-@Override
-public String cloneFromSnapshot() { return "clone-0"; }
+  @Override
+  public String cloneFromSnapshot() {
+    return "clone-0";
+  }
 
-@Override
-public String backUp() {
+  @Override
+  public String backUp() {
     rowsInBackup = rows.size();
     return "s3://backups/acme/";
   }

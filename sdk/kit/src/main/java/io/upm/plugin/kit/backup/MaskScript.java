@@ -3,7 +3,6 @@ package io.upm.plugin.kit.backup;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ClonedServer;
 import io.upm.spi.instance.Instance;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The script that masks a clone's data. */
 public record MaskScript(String text) {
-private static final Pattern QUOTED = Pattern.compile("(?s)(['\"`])(.*?)(\\1|$)");
+  private static final Pattern QUOTED = Pattern.compile("(?s)(['\"`])(.*?)(\\1|$)");
 
   /**
    * Returns the script in a restore's parameter.
@@ -33,22 +32,28 @@ private static final Pattern QUOTED = Pattern.compile("(?s)(['\"`])(.*?)(\\1|$)"
    */
   public PluginException failure(String error) {
     if (error.contains("No space left on device")) {
-  return PluginException.user("The volume became full during the masking, which rewrites all tables. Expand the source's volume, whose size the clone gets.");
-}
-Matcher quoted = QUOTED.matcher(error);
-String shown = error;
-while (quoted.find()) {
-  if (!hasWord(quoted.group(2)) || (quoted.end() < error.length() && Character.isLetterOrDigit(error.charAt(quoted.end())))) {
-    shown = error.substring(0, quoted.start()) + "<redacted>";
-    break;
-  }
-}
-return PluginException.user("The masking script failed: " + shown);
+      return PluginException.user(
+          "The volume became full during the masking, which rewrites all tables. Expand the source's volume, whose size the clone gets.");
+    }
+    Matcher quoted = QUOTED.matcher(error);
+    String shown = error;
+    while (quoted.find()) {
+      if (!hasWord(quoted.group(2))
+          || (quoted.end() < error.length()
+              && Character.isLetterOrDigit(error.charAt(quoted.end())))) {
+        shown = error.substring(0, quoted.start()) + "<redacted>";
+        break;
+      }
+    }
+    return PluginException.user("The masking script failed: " + shown);
   }
 
-/** An error may qualify a name that the script doesn't. */
-private boolean hasWord(String name) {
-  String last = name.substring(name.lastIndexOf('.') + 1);
-  return name.matches("\\w+(\\.\\w+)?") && Pattern.compile("\\b" + Pattern.quote(last) + "\\b", Pattern.CASE_INSENSITIVE).matcher(text).find();
-}
+  /** An error may qualify a name that the script doesn't. */
+  private boolean hasWord(String name) {
+    String last = name.substring(name.lastIndexOf('.') + 1);
+    return name.matches("\\w+(\\.\\w+)?")
+        && Pattern.compile("\\b" + Pattern.quote(last) + "\\b", Pattern.CASE_INSENSITIVE)
+            .matcher(text)
+            .find();
+  }
 }

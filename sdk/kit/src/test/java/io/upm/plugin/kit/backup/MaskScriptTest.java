@@ -1,19 +1,28 @@
 package io.upm.plugin.kit.backup;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MaskScriptTest {
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-      relation "customer" does not exist                   | relation "customer" does not exist
-      invalid input syntax for type integer: "ann@shop.eu" | invalid input syntax for type integer: <redacted>
-      Duplicate entry 'O'Brien' for key 'customer.email'   | Duplicate entry <redacted>
-      column "email" rejects "ann@shop.eu                  | column "email" rejects <redacted>
-      invalid value: ""ann" smith"                         | invalid value: <redacted>
-      could not extend "base/5/1": No space left on device | The volume became full
-      """)
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          relation "customer" does not exist                   | relation "customer" does not exist
+          invalid input syntax for type integer: "ann@shop.eu" | invalid input syntax for type integer: <redacted>
+          Duplicate entry 'O'Brien' for key 'customer.email'   | Duplicate entry <redacted>
+          column "email" rejects "ann@shop.eu                  | column "email" rejects <redacted>
+          invalid value: ""ann" smith"                         | invalid value: <redacted>
+          could not extend "base/5/1": No space left on device | The volume became full
+          """)
   void errorQuotesOnlyWhatTheScriptHas(String error, String shown) {
-    assertThat(new MaskScript("UPDATE Customer SET email = id").failure(error)).hasMessageContaining(shown).message().doesNotContain("ann", "Brien", "'O");
+    assertThat(new MaskScript("UPDATE Customer SET email = id").failure(error))
+        .hasMessageContaining(shown)
+        .message()
+        .doesNotContain("ann", "Brien", "'O");
   }
 }
