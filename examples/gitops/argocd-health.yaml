@@ -64,6 +64,22 @@ data:
   resource.customizations.health.upm.syntropycloud.io_BackupSchedule: *byReady
   resource.customizations.health.upm.syntropycloud.io_Project: *byReady
 
+  resource.customizations.health.platform.upm.syntropycloud.io_Clone: |
+    local status = obj.status or {}
+    if status.observedGeneration ~= obj.metadata.generation then
+      return {status = "Progressing", message = "The UPM runtime has not observed this spec yet."}
+    end
+    local health = "Progressing"
+    for _, condition in ipairs(status.conditions or {}) do
+      if condition.type == "Copied" and condition.status == "False" and status.phase ~= "Expired" then
+        return {status = "Degraded", message = status.message}
+      end
+      if condition.status == "True" and (condition.type == "Copied" or condition.type == "Expired") then
+        health = "Healthy"
+      end
+    end
+    return {status = health, message = status.message}
+
   resource.customizations.health.upm.syntropycloud.io_Plugin: |
     local status = obj.status or {}
     if status.observedGeneration ~= obj.metadata.generation then

@@ -39,6 +39,10 @@ spec:
       kind: BackupSchedule
       failed: status.conditions.exists(c, c.type == 'Ready' && c.reason in ['Failed', 'Invalid'])
       current: status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+    - apiVersion: platform.upm.syntropycloud.io/v1alpha1
+      kind: Clone
+      failed: status.conditions.exists(c, c.type == 'Copied' && c.status == 'False') && status.phase != 'Expired'
+      current: status.conditions.exists(c, c.type in ['Copied', 'Expired'] && c.status == 'True')
     - apiVersion: upm.syntropycloud.io/v1alpha2
       kind: Project
       failed: status.conditions.exists(c, c.type == 'Ready' && c.reason in ['Failed', 'InvalidSpec', 'HelpNeeded'])
