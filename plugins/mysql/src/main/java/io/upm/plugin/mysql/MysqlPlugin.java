@@ -20,6 +20,7 @@ import io.upm.plugin.mysql.backup.CloneUnit;
 import io.upm.plugin.mysql.backup.FullBackup;
 import io.upm.plugin.mysql.backup.LogicalBackup;
 import io.upm.plugin.mysql.backup.MysqlRestore;
+import io.upm.plugin.mysql.backup.MysqlSnapshots;
 import io.upm.plugin.mysql.backup.PhysicalBackup;
 import io.upm.plugin.mysql.backup.RestoreDatabase;
 import io.upm.plugin.mysql.backup.pitr.BinlogAccidents;
@@ -233,6 +234,7 @@ public final class MysqlPlugin implements EnginePlugin {
             new MysqlDiscardBackup(context.clock()),
             List.of(new VerifyBackup(MysqlEngine.DESCRIPTOR), new CheckData())),
         new FlushBinlogs(() -> archiver.orElseThrow()),
+        new MysqlSnapshots(context.clock()),
         new RecoverySteps(
             MysqlEngine.DESCRIPTOR,
             new MysqlRecoveryEngine(news),

@@ -14,6 +14,7 @@ import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
 import io.upm.spi.action.CheckDescriptor;
+import io.upm.spi.capability.SnapshotCapability;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,12 @@ public final class CheckData implements AgentAction<CheckData.Parameters> {
   @Override
   public Optional<CheckDescriptor> check() {
     return Optional.of(
-        new CheckDescriptor(Set.of("full-backup", "logical-backup", "physical-backup")));
+        new CheckDescriptor(
+            Set.of(
+                "full-backup",
+                "logical-backup",
+                "physical-backup",
+                SnapshotCapability.TAKE_ACTION)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.backup.pitr.ArchivedBackup;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.DataDirectoryInitializer;
 import io.upm.plugin.mysql.engine.PrivateServer;
+import io.upm.plugin.mysql.engine.SnapshotFiles;
 import io.upm.plugin.mysql.engine.TimeZones;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
@@ -15,9 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 
-/** Loads a logical or physical full backup into a private server. */
+/** Loads a logical or physical full backup, or a volume snapshot, into a private server. */
 final class BackupLoader {
   private BackupLoader() {}
 
@@ -48,6 +50,40 @@ final class BackupLoader {
       server.close();
       throw e;
     }
+  }
+
+  /**
+   * Recovers the snapshot on the volume and returns the running server.
+   *
+   * @param position what was recorded before the snapshot
+   */
+  static PrivateServer openSnapshot(
+      Map<String, String> position, Path newData, Path staging, ActionContext context)
+      throws IOException {
+    context.progress(new ActionContext.Progress(0, 0, "recovering the snapshot"));
+    PrivateServer server =
+        new SnapshotFiles(context.instance(), context.processes()).recover(newData, staging);
+    try {
+      GtidSet missing =
+          GtidSet.parse(position.getOrDefault(ArchivedBackup.GTID_SET, ""))
+              .minus(server.executed());
+      if (!missing.isEmpty()) {
+        throw PluginException.user(
+            "The snapshot is incomplete: it lacks the transactions %s, which were committed before it. Its driver may not take atomic snapshots."
+                .formatted(missing));
+      }
+      removeChannels(server);
+      fillTimeZones(server);
+      return server;
+    } catch (RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  /** The replication channels belong to the original server. */
+  private static void removeChannels(PrivateServer server) {
+    server.execute("RESET REPLICA ALL;\n", "the copy can't be opened");
   }
 
   /** The backup brings its own time zone tables, which are empty if UPM didn't load them there. */
@@ -93,8 +129,7 @@ final class BackupLoader {
         PrivateServer.openRestoring(context.instance(), context.processes(), newData, staging);
     try {
       requireTransactions(ArchivedBackup.of(source).gtids(), server.executed());
-      // The replication channel belongs to the server that was backed up.
-      server.execute("RESET REPLICA ALL;\n", "the copy can't be opened");
+      removeChannels(server);
       return server;
     } catch (RuntimeException e) {
       server.close();

@@ -6,6 +6,7 @@ import io.upm.plugin.mysql.client.OptionFiles;
 import io.upm.spi.action.ActionContext;
 import io.upm.spi.instance.Instance;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 
 /**
  * Builds the option file with which client programs log in as the administrator. It keeps the
@@ -16,6 +17,11 @@ public final class ClientOptions {
 
   /** Returns the file's content. */
   public static byte[] of(ActionContext context) {
+    return of(context, MysqlDataLayout.of(context.instance()).socket());
+  }
+
+  /** Returns the file's content for the server at this socket. */
+  static byte[] of(ActionContext context, Path socket) {
     Instance instance = context.instance();
     MysqlLogin login = MysqlLogin.administrator(instance, context.accounts());
     return """
@@ -25,7 +31,7 @@ public final class ClientOptions {
     password=%s
     """
         .formatted(
-            OptionFiles.quoted(MysqlDataLayout.of(instance).socket().toString()),
+            OptionFiles.quoted(socket.toString()),
             OptionFiles.quoted(login.user()),
             OptionFiles.quoted(login.password().reveal()))
         .getBytes(StandardCharsets.UTF_8);

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Brings the {@link ReplayBase} of a server that a user inspects to a target. */
@@ -35,15 +36,21 @@ record InspectedReplay(ReplayBase base, ActionContext context) {
     } else {
       base.clear();
     }
+    Consumer<PrivateServer> finish =
+        server -> {
+          lockOtherAccounts(server);
+          plan.finish(server, context.accounts(), context);
+        };
     MysqlRestore.Reached reached;
-    try (PrivateServer server =
-        previous.isPresent()
-            ? PrivateServer.openRestoring(
-                context.instance(), context.processes(), base.data(), base.folder())
-            : plan.loadBackup(base.data(), base.folder(), context)) {
-      reached = plan.replayLogs(server, context);
-      lockOtherAccounts(server);
-      plan.finish(server, context.accounts(), context);
+    if (previous.isPresent()) {
+      try (PrivateServer server =
+          PrivateServer.openRestoring(
+              context.instance(), context.processes(), base.data(), base.folder())) {
+        reached = plan.replayLogs(server, plan.disabledEvents(), context);
+        finish.accept(server);
+      }
+    } else {
+      reached = plan.load(base.data(), base.folder(), context, finish);
     }
     base.save(
         until,

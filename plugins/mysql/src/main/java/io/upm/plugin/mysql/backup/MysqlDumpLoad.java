@@ -109,14 +109,19 @@ record MysqlDumpLoad(FoundBackup source, Path staging) {
       return;
     }
     source.getFile(name, staging.resolve(name), _ -> {});
+    createPrograms(staging.resolve(name), server);
+  }
+
+  /** Runs a file of {@link SeparatePrograms}. */
+  static void createPrograms(Path file, Connector server) throws IOException {
     try (VerbatimSession session = server.open()) {
-      for (String line : Files.readAllLines(staging.resolve(name))) {
+      for (String line : Files.readAllLines(file)) {
         session.run(HexFormat.of().parseHex(line));
       }
     } catch (SQLException e) {
       throw PluginException.retryable(
           "The server can't create a stored program of %s: %s"
-              .formatted(name, MysqlFailure.describe(e)),
+              .formatted(file.getFileName(), MysqlFailure.describe(e)),
           e);
     }
   }

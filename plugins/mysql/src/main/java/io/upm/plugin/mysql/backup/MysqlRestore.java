@@ -10,6 +10,7 @@ import io.upm.plugin.kit.backup.WantedEncoding;
 import io.upm.plugin.kit.recovery.ReplayBase;
 import io.upm.plugin.kit.standby.SetHistories;
 import io.upm.plugin.kit.volume.DataExchange;
+import io.upm.plugin.kit.volume.SnapshotCopy;
 import io.upm.plugin.mysql.MysqlActions;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.MysqlEngine;
@@ -23,6 +24,7 @@ import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.DataReplacement;
 import io.upm.plugin.mysql.engine.PrivateServer;
+import io.upm.plugin.mysql.engine.SnapshotFiles;
 import io.upm.plugin.mysql.event.DisabledEvents;
 import io.upm.plugin.mysql.event.EventStates;
 import io.upm.records.standby.SetHistory;
@@ -31,6 +33,7 @@ import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionDescriptor.Engine;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.FormField;
 import io.upm.spi.instance.Accounts;
 import jakarta.validation.constraints.NotNull;
@@ -42,6 +45,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +70,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    * @param history the folder of the set whose logs to follow
    * @param trustOwners whether an old dump is loaded without a check
    * @param omit the kinds of data that the backup may lack
+   * @param mask the script that masks a clone's data
    */
   public record Parameters(
       @JsonPropertyDescription(
@@ -96,7 +101,9 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
       @JsonPropertyDescription(MysqlDumpLoad.TRUST_OWNERS) @FormField(advanced = true)
           @Nullable Boolean trustOwners,
       @JsonPropertyDescription(AcceptedOmissions.DESCRIPTION) @FormField(advanced = true)
-          @Nullable String omit) {
+          @Nullable String omit,
+      @JsonPropertyDescription(ClonedServer.MASK_DESCRIPTION) @FormField(hidden = true)
+          @Nullable String mask) {
     /** Restores the history of the backup's own set. */
     public Parameters(
         String source,
@@ -112,7 +119,8 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           until,
           /* history= */ null,
           /* trustOwners= */ null,
-          /* omit= */ null);
+          /* omit= */ null,
+          /* mask= */ null);
     }
 
     private SourceParameters from() {
@@ -141,13 +149,19 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
 
   @Override
   public ActionResult run(Parameters parameters, ActionContext context) {
+    Optional<Masking> masking =
+        Masking.of(
+            parameters.mask(),
+            new AcceptedOmissions(context.instance(), parameters.omit()),
+            context);
     return MysqlDataLayout.of(context.instance())
         .exchange()
         .resume(NAME, parameters.overwrite())
         .orElseGet(() ->
             ReplayBase.of(context.instance())
                 .map(base -> restoreInspected(base, parameters, context))
-                .orElseGet(() -> restore(plan(parameters, context), context.accounts(), context)));
+                .orElseGet(() ->
+                    restore(plan(parameters, context), context.accounts(), masking, context)));
   }
 
   /** The target that the base has reached needs no bucket, where the backup may have expired. */
@@ -165,6 +179,7 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           if (!wasAtTarget) {
             new InspectedReplay(base, context).run(plan(parameters, context), until);
           }
+          new SnapshotCopy(context.instance()).discard();
           context.progress(new ActionContext.Progress(0, 0, "copying the changed files"));
           base.copyTo(newData, layout.exchange());
           if (wasAtTarget) {
@@ -182,7 +197,10 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
   /** Restores a full backup for a standby, whose accounts get these passwords. */
   public ActionResult seed(FoundBackup source, Accounts passwords, ActionContext context) {
     return restore(
-        new Plan(source, /* trustsOwners= */ false, Optional.empty()), passwords, context);
+        new Plan(source, /* trustsOwners= */ false, Optional.empty()),
+        passwords,
+        /* masking= */ Optional.empty(),
+        context);
   }
 
   private static Plan plan(Parameters parameters, ActionContext context) {
@@ -234,19 +252,48 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
           .formatted(source.place(), history.map(to -> " up to " + to.until()).orElse(""));
     }
 
-    PrivateServer loadBackup(Path newData, Path staging, ActionContext context) throws IOException {
-      context.progress(progress(0, "creating a data directory"));
-      LongConsumer loaded = bytes -> context.progress(progress(bytes, "loading"));
-      return BackupLoader.open(source, trustsOwners, newData, staging, context, loaded);
+    long stagingBytes() {
+      return history.map(PointInTimePlan::stagingBytes).orElse(0L);
     }
 
-    Reached replayLogs(PrivateServer server, ActionContext context) throws IOException {
+    /**
+     * Creates data at the target, from the snapshot on the volume if that leads there, and
+     * otherwise from the backup.
+     *
+     * @param finish gets the server at the target, and stops it
+     */
+    Reached load(Path newData, Path staging, ActionContext context, Consumer<PrivateServer> finish)
+        throws IOException {
+      Optional<Reached> fromSnapshot =
+          new SnapshotReplay(this, context).tryRun(newData, staging, finish);
+      if (fromSnapshot.isPresent()) {
+        return fromSnapshot.get();
+      }
+      context.progress(progress(0, "creating a data directory"));
+      LongConsumer loaded = bytes -> context.progress(progress(bytes, "loading"));
+      try (PrivateServer server =
+          BackupLoader.open(source, trustsOwners, newData, staging, context, loaded)) {
+        Reached reached = replayLogs(server, disabledEvents(), context);
+        finish.accept(server);
+        return reached;
+      }
+    }
+
+    DisabledEvents disabledEvents() {
+      return DisabledEvents.fromPosition(source.manifest().position());
+    }
+
+    /**
+     * @param disabled the events that were disabled on the source when the server's data were
+     *     copied
+     */
+    Reached replayLogs(PrivateServer server, DisabledEvents disabled, ActionContext context)
+        throws IOException {
       Map<String, String> position = source.manifest().position();
       if (ArchivedBackup.of(source).isPhysical()) {
         position = Map.of(ArchivedBackup.GTID_SET, server.executed().toString());
       }
-      EventStates events =
-          RestoredEvents.read(server, DisabledEvents.fromPosition(source.manifest().position()));
+      EventStates events = RestoredEvents.read(server, disabled);
       Instant lastCommit = Instant.EPOCH;
       if (history.isPresent()) {
         LongConsumer replayed =
@@ -256,18 +303,23 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
         lastCommit = replay.lastCommit();
         position = Map.of(ArchivedBackup.GTID_SET, reached.toString());
       }
-      List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
-      if (!enabled.isEmpty()) {
-        context.log(
-            "these events, which replication had disabled, are enabled again: "
-                + String.join(", ", enabled));
-      }
+      enableEvents(server, events, lastCommit, context);
       return new Reached(position, lastCommit);
     }
 
     void finish(PrivateServer server, Accounts passwords, ActionContext context) {
       context.progress(progress(bytes(), "shuts down cleanly"));
-      server.finish(new AccountScript(context.instance(), passwords).forRestored());
+      RestoredAccounts.finish(server, passwords, context);
+    }
+  }
+
+  static void enableEvents(
+      PrivateServer server, EventStates events, Instant lastCommit, ActionContext context) {
+    List<String> enabled = RestoredEvents.enable(server, events, lastCommit);
+    if (!enabled.isEmpty()) {
+      context.log(
+          "these events, which replication had disabled, are enabled again: "
+              + String.join(", ", enabled));
     }
   }
 
@@ -278,29 +330,29 @@ public final class MysqlRestore implements AgentAction<MysqlRestore.Parameters> 
    */
   record Reached(Map<String, String> position, Instant lastCommit) {}
 
-  private ActionResult restore(Plan plan, Accounts passwords, ActionContext context) {
+  private ActionResult restore(
+      Plan plan, Accounts passwords, Optional<Masking> masking, ActionContext context) {
+    boolean hasSnapshot = new SnapshotFiles(context.instance(), context.processes()).exist();
+    if (!hasSnapshot) {
+      // An interrupted restore may have left the snapshot's other files.
+      new SnapshotCopy(context.instance()).discard();
+    }
     return DataReplacement.run(
         MysqlDataLayout.of(context.instance()),
         DataExchange.REPLACED,
-        plan.source().bytes() + plan.history().map(PointInTimePlan::stagingBytes).orElse(0L),
+        // Giving up the snapshot frees its space, so the space is checked only then.
+        hasSnapshot ? 0 : plan.source().bytes() + plan.stagingBytes(),
         clock,
         (newData, staging) -> {
-          Map<String, String> position = load(plan, passwords, newData, staging, context);
+          Reached reached =
+              plan.load(
+                  newData, staging, context, server -> plan.finish(server, passwords, context));
+          String warnings = new MysqlDumpLoad(plan.source(), staging).describeWarnings();
+          if (masking.isPresent()) {
+            masking.get().run(newData, staging);
+          }
           context.progress(plan.progress(plan.bytes(), "replacing the data"));
-          return new ActionResult(
-              plan.resultMessage() + new MysqlDumpLoad(plan.source(), staging).describeWarnings(),
-              position);
+          return new ActionResult(plan.resultMessage() + warnings, reached.position());
         });
-  }
-
-  /** Loads the backup and the logs, and returns the resulting log position. */
-  private static Map<String, String> load(
-      Plan plan, Accounts passwords, Path newData, Path staging, ActionContext context)
-      throws IOException {
-    try (PrivateServer server = plan.loadBackup(newData, staging, context)) {
-      Reached reached = plan.replayLogs(server, context);
-      plan.finish(server, passwords, context);
-      return reached.position();
-    }
   }
 }

@@ -18,12 +18,15 @@ import io.upm.plugin.mysql.dump.ExactDump;
 import io.upm.plugin.mysql.dump.SeparatePrograms;
 import io.upm.plugin.mysql.dump.SessionDefaults;
 import io.upm.plugin.mysql.dump.SourcePosition;
+import io.upm.plugin.mysql.engine.PrivateServer;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.spi.PluginException;
 import io.upm.spi.action.ActionContext;
+import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 
 /**
  * Dumps the local server into a backup. Writers are blocked only while the dump takes its snapshot,
@@ -136,23 +140,65 @@ record StoredDump(
           addContents(scripts, dump.tables(), position, server);
           separate.putAll(scripts.separatePrograms());
           if (!scripts.invalidPrograms().isEmpty()) {
-            var programs =
-                new OmittedRows(
-                    OmittedRows.Kind.INVALID_PROGRAMS,
-                    scripts.invalidPrograms().size(),
-                    ImportFindings.list(scripts.invalidPrograms()));
+            OmittedRows programs = invalidPrograms(scripts);
             checkOmission(programs);
             position.put(OMITTED, programs.names());
             position.putAll(programs.manifestValues());
           }
         });
         position.put(CHECKED, "true");
-        upload.get();
+        await(upload);
         storeSeparatePrograms(separate, backup);
         return position;
       }
     } catch (SQLException e) {
       throw MysqlFailure.queryFailed(e);
+    }
+  }
+
+  private static OmittedRows invalidPrograms(DumpScripts scripts) {
+    return new OmittedRows(
+        OmittedRows.Kind.INVALID_PROGRAMS,
+        scripts.invalidPrograms().size(),
+        ImportFindings.list(scripts.invalidPrograms()));
+  }
+
+  /**
+   * Dumps a private server, which has no writers, into a folder. The files have the names of a
+   * backup's objects.
+   *
+   * @param runner runs the dump with its output redirected to a file, and throws if it fails
+   */
+  void writeTo(Path folder, PrivateServer source, BiConsumer<ProcessSpec, Path> runner)
+      throws IOException, SQLException {
+    try (MysqlSession server = source.openSession();
+        var dump = new ExactDump(server, this::includes, context.instance().layout().run())) {
+      OwnerOnly.write(dump.sourceOptions(), ClientOptions.of(context, source.socket()));
+      Future<Path> shell =
+          dump.start(
+              arguments(dump.tables()),
+              process -> {
+                Path file = folder.resolve(ArchivedBackup.DUMP_OBJECT);
+                runner.accept(process, file);
+                return file;
+              });
+      dump.takeSnapshots(shell, () -> {});
+      Map<String, String> position = Map.of(ArchivedBackup.GTID_SET, server.executed().toString());
+      dump.proceed(scripts -> {
+        addContents(scripts, dump.tables(), position, server);
+        accepted.checkCopy(invalidPrograms(scripts).resultValues());
+        for (Map.Entry<SeparatePrograms, List<String>> object :
+            scripts.separatePrograms().entrySet()) {
+          Files.write(folder.resolve(object.getKey().objectName()), object.getValue());
+        }
+      });
+      await(shell);
+    }
+  }
+
+  private static void await(Future<?> dump) {
+    try {
+      dump.get();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof PluginException failure
           ? failure

@@ -6,12 +6,12 @@ import io.upm.plugin.mysql.client.MessageText;
 import io.upm.plugin.mysql.client.MysqlFailure;
 import io.upm.plugin.mysql.client.MysqlLogin;
 import io.upm.plugin.mysql.client.MysqlSession;
-import io.upm.plugin.mysql.config.DefaultTimeZone;
-import io.upm.plugin.mysql.config.OptionValue;
+import io.upm.plugin.mysql.client.Sql;
 import io.upm.plugin.mysql.config.UpmParameters;
 import io.upm.plugin.mysql.engine.AccountScript;
 import io.upm.plugin.mysql.engine.NewDataStep;
 import io.upm.plugin.mysql.engine.PrivateServer;
+import io.upm.plugin.mysql.engine.PrivateServerOptions;
 import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.spi.PluginException;
 import io.upm.spi.instance.AgentContext;
@@ -26,9 +26,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Runs the parameter {@code init_sql} on a new data directory, before that is renamed into place.
@@ -121,26 +119,13 @@ public final class MysqlInitSql implements NewDataStep {
    * administrator has no password until the server stops, so that none has to be passed on.
    */
   private static String preparation(Instance instance) {
-    OptionFile options = OptionFile.in(instance.layout().config());
-    return """
-    SET GLOBAL sql_mode = %s, GLOBAL time_zone = %s;
-    SET @statement = CONCAT('ALTER USER ', QUOTE(%s), '@localhost IDENTIFIED BY \\'\\'');
-    PREPARE made FROM @statement;
-    EXECUTE made;
-    """
-        .formatted(
-            literal(options.find("sql_mode")).orElse("DEFAULT"),
-            literal(options.find(DefaultTimeZone.PARAMETER)).orElse("'SYSTEM'"),
-            literal(instance.user(MysqlEngine.ADMIN)));
-  }
-
-  private static Optional<String> literal(Optional<String> option) {
-    return option.map(OptionValue::read).map(MysqlInitSql::literal);
-  }
-
-  private static String literal(String text) {
-    return "CONVERT(X'%s' USING utf8mb4)"
-        .formatted(HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
+    return PrivateServerOptions.useConfiguredDefaults(instance)
+        + """
+            SET @statement = CONCAT('ALTER USER ', QUOTE(%s), '@localhost IDENTIFIED BY \\'\\'');
+        PREPARE made FROM @statement;
+        EXECUTE made;
+        """
+            .formatted(Sql.literal(instance.user(MysqlEngine.ADMIN)));
   }
 
   /** Escapes a value for a string in single quotes. */

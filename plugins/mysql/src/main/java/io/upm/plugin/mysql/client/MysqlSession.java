@@ -4,6 +4,7 @@ import com.mysql.cj.jdbc.AbandonedConnectionCleanupThread;
 import com.mysql.cj.jdbc.MysqlDataSource;
 import io.upm.plugin.kit.client.ReportedCas;
 import io.upm.plugin.kit.client.SqlSession;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -68,9 +69,30 @@ public final class MysqlSession extends SqlSession {
     return open(dataSource(login, timeout), login, System.nanoTime() + timeout.toNanos());
   }
 
+  /** Connects to a private server, as a user without a password. */
+  public static MysqlSession open(Path socket, String user, Duration timeout) throws SQLException {
+    MysqlDataSource source = socketSource(user);
+    return ScopedValue.where(UnixMysqlSockets.PATH, socket)
+        .call(() -> open(source, ReportedCas.NONE, System.nanoTime() + timeout.toNanos()));
+  }
+
+  /** Returns a source that connects to {@link UnixMysqlSockets#PATH}. */
+  static MysqlDataSource socketSource(String user) throws SQLException {
+    MysqlDataSource source = dataSource(LocalMysql.TIMEOUT);
+    source.setUser(user);
+    source.setSslMode("DISABLED");
+    source.setSocketFactory(UnixMysqlSockets.class.getName());
+    return source;
+  }
+
   static MysqlSession open(MysqlDataSource source, MysqlLogin login, long deadline)
       throws SQLException {
-    var session = new MysqlSession(connect(source, login.cas(), deadline), deadline);
+    return open(source, login.cas(), deadline);
+  }
+
+  private static MysqlSession open(MysqlDataSource source, ReportedCas cas, long deadline)
+      throws SQLException {
+    var session = new MysqlSession(connect(source, cas, deadline), deadline);
     try {
       session.run(SESSION_SETTINGS);
       return session;

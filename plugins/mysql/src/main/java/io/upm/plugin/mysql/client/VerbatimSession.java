@@ -31,12 +31,9 @@ public final class VerbatimSession implements AutoCloseable {
     return new VerbatimSession(source, login.cas());
   }
 
-  /** Connects to a server that runs without grant tables. */
-  public static VerbatimSession open(Path socket) throws SQLException {
-    MysqlDataSource source = MysqlSession.dataSource(LocalMysql.TIMEOUT);
-    source.setUser("root");
-    source.setSslMode("DISABLED");
-    source.setSocketFactory(UnixMysqlSockets.class.getName());
+  /** Connects to a private server, as a user without a password. */
+  public static VerbatimSession open(Path socket, String user) throws SQLException {
+    MysqlDataSource source = MysqlSession.socketSource(user);
     return ScopedValue.where(UnixMysqlSockets.PATH, socket)
         .call(() -> new VerbatimSession(source, ReportedCas.NONE));
   }

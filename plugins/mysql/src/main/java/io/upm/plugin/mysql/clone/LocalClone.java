@@ -35,7 +35,7 @@ public final class LocalClone {
   }
 
   /** Returns the first table that a clone would leave empty, with its engine. */
-  static Optional<String> findUncopiedTable(MysqlSession session) throws SQLException {
+  public static Optional<String> findUncopiedTable(MysqlSession session) throws SQLException {
     return session
         .row(CloneRules.NOT_COPIED)
         .map(row -> row.get("found"))

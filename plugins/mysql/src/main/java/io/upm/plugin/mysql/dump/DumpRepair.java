@@ -3,6 +3,7 @@ package io.upm.plugin.mysql.dump;
 import io.upm.spi.instance.ProcessSpec;
 import io.upm.spi.store.Feed;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -135,5 +136,22 @@ public final class DumpRepair {
             Map.of("LC_ALL", "C"),
             client.directory()),
         client);
+  }
+
+  /** Returns a process that passes the corrected dump in a file to a client. */
+  public static ProcessSpec fromFile(Path dump, ProcessSpec client) {
+    var command =
+        new ArrayList<>(
+            List.of(
+                "bash",
+                "-o",
+                "pipefail",
+                "-c",
+                "LC_ALL=C sed \"$1\" <\"$2\" | \"${@:3}\"",
+                "load",
+                script(/* onUncheckedLine= */ ""),
+                dump.toString()));
+    command.addAll(client.command());
+    return new ProcessSpec(command, client.environment(), client.directory());
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * or a restore replaces the data.
  */
 final class CrashMarker {
-  private static final String MARKER = "unsafe-crash";
+  static final String MARKER = "unsafe-crash";
 
   /** This file exists next to the data directory while the server is writable. */
   private static final String WRITABLE = "writable";

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * predecessor wrote. A directory without this file uses the id in the option file.
  */
 final class DirectoryId {
-  private static final String FILE = "server_id";
+  static final String FILE = "server_id";
   private static final long MAX_ID = 0xFFFF_FFFFL;
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,9}");
 

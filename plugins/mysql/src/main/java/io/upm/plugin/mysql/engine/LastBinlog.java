@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * The binary log file that a server wrote last. Each start begins a new file, so it identifies one
@@ -19,8 +20,8 @@ import java.util.Optional;
  * @param server the {@code server_uuid} of its data directory
  */
 record LastBinlog(Path file, String server) {
-  private static final String INDEX = "binlog.index";
-  private static final String IDENTITY = "auto.cnf";
+  static final String INDEX = "binlog.index";
+  static final String IDENTITY = "auto.cnf";
   private static final String UUID = "server-uuid=";
 
   /** The offset of the flags in the first event's header, which follows the magic number. */
@@ -49,7 +50,11 @@ record LastBinlog(Path file, String server) {
 
   /** Returns only the path of the last file. */
   static Optional<Path> file(MysqlDataLayout layout) throws IOException {
-    Path index = layout.binaryLogs().resolve(INDEX);
+    return lastIn(layout.binaryLogs().resolve(INDEX));
+  }
+
+  /** Returns the last file that an index lists, in the index's own directory. */
+  static Optional<Path> lastIn(Path index) throws IOException {
     return Files.exists(index)
         ? Files.readAllLines(index).stream()
             .filter(line -> !line.isBlank())

@@ -25,6 +25,7 @@ import io.upm.plugin.mysql.live.OptionFile;
 import io.upm.plugin.mysql.live.StartupTimeZone;
 import io.upm.plugin.mysql.live.VariableChanges;
 import io.upm.plugin.mysql.metric.MysqlMetrics;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.activity.EngineActivity;
 import io.upm.spi.engine.EngineVersion;
@@ -195,6 +196,8 @@ public final class MysqlLifecycle implements EngineLifecycle {
     command.addAll(replicaOptions);
     if (RecoveryActions.isTemporary(instance)) {
       command.addAll(TEMPORARY_SERVER_OPTIONS);
+    } else if (ClonedServer.isClone(instance)) {
+      command.add("--event-scheduler=DISABLED");
     }
     return List.copyOf(command);
   }

@@ -4,6 +4,7 @@ import io.upm.plugin.kit.volume.DirectoryProgress;
 import io.upm.plugin.mysql.MysqlDataLayout;
 import io.upm.plugin.mysql.client.GtidSet;
 import io.upm.plugin.mysql.client.MysqlClients;
+import io.upm.plugin.mysql.client.MysqlSession;
 import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.dump.LoadRules;
@@ -26,7 +27,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * A temporary server on a data directory that is not in use yet. It is reachable only through its
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public final class PrivateServer implements AutoCloseable {
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
-  private static final Duration PING_INTERVAL = Duration.ofMillis(250);
+  private static final Duration PING_INTERVAL = Duration.ofMillis(100);
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RUN_TIMEOUT = Duration.ofDays(7);
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(30);
@@ -56,12 +56,14 @@ public final class PrivateServer implements AutoCloseable {
   private final Path socket;
   private final FutureTask<Result> exit;
   private final Thread thread;
+  private final boolean hasBinaryLog;
   private String user = "root";
 
   private PrivateServer(ProcessRunner processes, Path directory, Path socket, ProcessSpec server) {
     this.processes = processes;
     this.directory = directory;
     this.socket = socket;
+    this.hasBinaryLog = !server.command().contains(PrivateServerOptions.NO_BINARY_LOG);
     this.exit = new FutureTask<>(() -> processes.run(server, new byte[0], RUN_TIMEOUT));
     this.thread = Thread.ofVirtual().name("private server").start(exit);
   }
@@ -104,6 +106,26 @@ public final class PrivateServer implements AutoCloseable {
     List<String> command = options(instance, data, directory);
     command.addAll(LoadRules.SERVER_OPTIONS);
     command.add("--upgrade=FORCE");
+    return start(instance, processes, directory, command);
+  }
+
+  /**
+   * Starts a server that recovers from a crash with the help of its binary log, where a commit may
+   * be that InnoDB has only prepared. Its clients log nothing.
+   *
+   * @param binaryLog the path of the log's files, without an extension
+   */
+  static PrivateServer openRecovering(
+      Instance instance, ProcessRunner processes, Path data, Path binaryLog, Path directory) {
+    List<String> command = options(instance, data, directory);
+    command.remove(PrivateServerOptions.NO_BINARY_LOG);
+    command.addAll(
+        List.of(
+            "--log-bin=" + binaryLog,
+            "--log-replica-updates=OFF",
+            // The list of cached pages is left for the unit's own server.
+            "--innodb-buffer-pool-load-at-startup=OFF",
+            "--innodb-buffer-pool-dump-at-shutdown=OFF"));
     return start(instance, processes, directory, command);
   }
 
@@ -173,13 +195,25 @@ public final class PrivateServer implements AutoCloseable {
   }
 
   private ProcessSpec client(List<String> options) {
-    return program(
-        "mysql", Stream.concat(MysqlClients.CLIENT_OPTIONS.stream(), options.stream()).toList());
+    var all = new ArrayList<>(MysqlClients.CLIENT_OPTIONS);
+    if (hasBinaryLog) {
+      all.add("--init-command=SET sql_log_bin = 0");
+    }
+    all.addAll(options);
+    return program("mysql", all);
   }
 
-  /** Call it before the grant tables are loaded. */
+  public Path socket() {
+    return socket;
+  }
+
+  /** Opens a session whose statements may take very long. */
+  public MysqlSession openSession() throws SQLException {
+    return MysqlSession.open(socket, user, RUN_TIMEOUT);
+  }
+
   public VerbatimSession openVerbatimSession() throws SQLException {
-    return VerbatimSession.open(socket);
+    return VerbatimSession.open(socket, user);
   }
 
   /**

@@ -1,6 +1,12 @@
 package io.upm.plugin.mysql.engine;
 
+import io.upm.plugin.mysql.client.Sql;
+import io.upm.plugin.mysql.config.DefaultTimeZone;
+import io.upm.plugin.mysql.config.OptionValue;
+import io.upm.plugin.mysql.live.OptionFile;
+import io.upm.spi.instance.Instance;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The options for every private server that UPM starts. Such a server reads the unit's option file,
@@ -8,9 +14,11 @@ import java.util.List;
  * parameters could break UPM's statements or a restore. Command-line options override it.
  */
 public final class PrivateServerOptions {
+  static final String NO_BINARY_LOG = "--disable-log-bin";
+
   private static final List<String> OPTIONS =
       List.of(
-          "--disable-log-bin",
+          NO_BINARY_LOG,
           "--super-read-only=OFF",
           "--read-only=OFF",
           "--general-log=OFF",
@@ -37,5 +45,21 @@ public final class PrivateServerOptions {
   /** Returns the options, which must come after all others. */
   public static List<String> options() {
     return OPTIONS;
+  }
+
+  /**
+   * Returns the statement that restores the overridden settings on which a user's script relies,
+   * and that its stored programs keep.
+   */
+  public static String useConfiguredDefaults(Instance instance) {
+    OptionFile options = OptionFile.in(instance.layout().config());
+    return "SET GLOBAL sql_mode = %s, GLOBAL time_zone = %s;\n"
+        .formatted(
+            literal(options.find("sql_mode")).orElse("DEFAULT"),
+            literal(options.find(DefaultTimeZone.PARAMETER)).orElse("'SYSTEM'"));
+  }
+
+  private static Optional<String> literal(Optional<String> option) {
+    return option.map(OptionValue::read).map(Sql::literal);
   }
 }

@@ -130,7 +130,9 @@ final class MysqlUserReconciler {
     if (same) {
       return PasswordStep.KEEP;
     }
-    return stored.get().kept().length == 0 ? PasswordStep.SET : PasswordStep.SET_RETAINING_OLD;
+    return stored.get().kept().length == 0 || UnusablePassword.isStoredIn(stored.get())
+        ? PasswordStep.SET
+        : PasswordStep.SET_RETAINING_OLD;
   }
 
   static StoredPassword stored(Map<String, String> row) {

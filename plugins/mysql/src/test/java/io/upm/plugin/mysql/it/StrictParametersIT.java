@@ -112,7 +112,8 @@ class StrictParametersIT {
   private void restore(ActionResult backup, String omit) {
     new MysqlRestore(InstantSource.system())
         .run(
-            new MysqlRestore.Parameters(place(backup), null, null, "true", null, null, null, omit),
+            new MysqlRestore.Parameters(
+                place(backup), null, null, "true", null, null, null, omit, null),
             context());
   }
 

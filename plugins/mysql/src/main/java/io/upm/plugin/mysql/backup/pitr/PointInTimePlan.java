@@ -56,10 +56,18 @@ public final class PointInTimePlan {
   }
 
   private PointInTimePlan(FoundBackup full, BinlogRecoveryTarget until, ActionContext context) {
+    this(archiveOf(full), ArchivedBackup.of(full), until, context);
+  }
+
+  private PointInTimePlan(
+      BinlogArchive archive,
+      ArchivedBackup tip,
+      BinlogRecoveryTarget until,
+      ActionContext context) {
     this.until = until;
-    this.archive = archiveOf(full);
+    this.archive = archive;
     this.context = context;
-    this.tip = ArchivedBackup.of(full);
+    this.tip = tip;
   }
 
   private static BinlogArchive archiveOf(FoundBackup full) {
@@ -255,6 +263,21 @@ public final class PointInTimePlan {
   /** Leaves out the files before the target whose transactions a server has already. */
   public void skipReplayed(GtidSet executed) {
     files.removeIf(file -> !file.mayPassTarget() && executed.contains(file.gtids()));
+  }
+
+  /**
+   * Returns the plan for a server with these transactions, unless it is known to have some that the
+   * target lacks. Only the {@link BinlogReplay} shows that for sure.
+   */
+  public Optional<PointInTimePlan> continuing(GtidSet executed) {
+    if (!gtidsAtEnd().contains(executed)) {
+      return Optional.empty();
+    }
+    var rest = new PointInTimePlan(archive, tip, until, context);
+    rest.files.addAll(files);
+    rest.beforePartial = beforePartial;
+    rest.skipReplayed(executed);
+    return Optional.of(rest);
   }
 
   public BinlogRecoveryTarget until() {
