@@ -74,6 +74,7 @@ class CapabilityTableTest {
       case ACTIVITY -> "[activity](operate/activity.md)";
       case UPGRADE_CHECK -> "[upgrade check of the data](operate/upgrade.md#the-upgrade-check)";
       case ONLINE_UPGRADE -> "[online upgrade](operate/upgrade-online.md)";
+      case SNAPSHOTS -> "[volume snapshots](operate/snapshots.md)";
     };
   }
 
