@@ -39,12 +39,9 @@ record MaskErrors(MaskScript script) {
     }
   }
 
-  /**
-   * @param database the script's default database, with which the server qualifies names
-   */
-  PluginException ofScript(ClientError error, String database) {
-    String message = error.message().replace("'" + database + ".", "'");
-    return script.failure("line %d: %s".formatted(error.line(), describe(error.code(), message)));
+  PluginException ofScript(ClientError error) {
+    return script.failure(
+        "line %d: %s".formatted(error.line(), describe(error.code(), error.message())));
   }
 
   /** Returns the failure of one of UPM's own statements. */

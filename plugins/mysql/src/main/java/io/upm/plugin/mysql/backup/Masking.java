@@ -171,7 +171,7 @@ record Masking(MaskScript script, AcceptedOmissions accepted, ActionContext cont
           "line %d: it has no default database, because the server has none or several. Choose one with: USE DATABASE_NAME;"
               .formatted(error.line()));
     }
-    throw errors().ofScript(error, database);
+    throw errors().ofScript(error);
   }
 
   private PluginException earlyEnd() {

@@ -31,9 +31,9 @@ final class RestoredAccounts {
       """
           .formatted(UnusablePassword.NATIVE, UnusablePassword.CACHING_SHA2);
 
-  /** Without the engine, which is off by default, such a table can be neither used nor shown. */
+  /** Returns one page of them, or none if the server was built without the engine. */
   private static final String FEDERATED_TABLES =
-      "information_schema.tables WHERE engine = 'FEDERATED' LIMIT 100";
+      "information_schema.tables WHERE engine = 'FEDERATED' AND EXISTS (SELECT 1 FROM information_schema.engines WHERE engine = 'FEDERATED') LIMIT 100";
 
   private RestoredAccounts() {}
 
@@ -49,12 +49,6 @@ final class RestoredAccounts {
 
   /** They have no rows of their own, and their definitions may have another server's password. */
   private static void dropFederatedTables(PrivateServer server, ActionContext context) {
-    if (server
-        .queryStrings(
-            "engine", "information_schema.engines WHERE engine = 'FEDERATED' AND support <> 'NO'")
-        .isEmpty()) {
-      return;
-    }
     while (true) {
       String tables =
           server

@@ -9,6 +9,7 @@ import io.upm.plugin.mysql.client.VerbatimSession;
 import io.upm.plugin.mysql.config.MallocArenas;
 import io.upm.plugin.mysql.dump.LoadRules;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ClonedServer;
 import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessRunner.Result;
@@ -159,6 +160,10 @@ public final class PrivateServer implements AutoCloseable {
                 "--max-allowed-packet=1G",
                 // The data is discarded after a crash, and a clean shutdown flushes everything.
                 "--innodb-flush-log-at-trx-commit=0"));
+    if (ClonedServer.isClone(instance)) {
+      // A clone's restore drops the tables of this engine, which the original may have turned off.
+      options.add("--loose-federated=ON");
+    }
     options.addAll(PrivateServerOptions.options());
     return options;
   }

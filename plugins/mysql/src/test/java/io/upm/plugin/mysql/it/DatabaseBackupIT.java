@@ -151,7 +151,7 @@ class DatabaseBackupIT {
       new MysqlRestore(InstantSource.system())
           .run(
               new MysqlRestore.Parameters(
-                  full, null, null, "true", null, null, null, "memory-rows"),
+                  full, null, null, "true", null, null, null, "memory-rows", null),
               context());
       unit.start();
       assertOneMoment("shop", List.of("InnoDB", "MyISAM", "CSV", "ARCHIVE"));

@@ -117,13 +117,14 @@ class MysqlMaskedCloneIT {
               .get("backup");
       source.kill();
 
-      restore(backup, MASK, clone, store);
-      assertMasked(clone);
+      restore(backup, null, clone, store);
+      clone.start();
       assertIsolated(clone);
+      assertThat(SnapshotVolumes.prepare(clone)).containsKey("gtidExecuted");
       clone.kill();
 
-      restore(dump, null, clone, store);
-      clone.start();
+      restore(dump, MASK, clone, store);
+      assertMasked(clone);
       assertIsolated(clone);
     }
   }
@@ -147,8 +148,7 @@ class MysqlMaskedCloneIT {
         SnapshotVolumes.provision(snapshot, clone);
         assertThatThrownBy(() -> SnapshotVolumes.restore(clone, null, failure.getKey()))
             .hasMessageContaining(failure.getValue())
-            .hasMessageNotContaining("PLANTED")
-            .satisfies(e -> System.out.println("MSG " + e.getMessage()));
+            .hasMessageNotContaining("PLANTED");
         assertThat(clone.lifecycle().isInitialized(clone.instance())).isFalse();
         assertThat(filesWithPlanted(clone)).isEmpty();
       }
@@ -170,6 +170,26 @@ class MysqlMaskedCloneIT {
       SnapshotVolumes.restore(clone, null, "UPDATE history SET parent = parent");
       clone.start();
       assertThat(MysqlAwkwardDatabase.run("fingerprint", clone)).isEqualTo(fingerprint);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void cloneHasNoFederatedTables(String image, @TempDir Path snapshot) throws Exception {
+    try (MysqlUnit source =
+        MysqlUnit.running(
+            MysqlUnit.Plan.of(image, MysqlEngine.STANDALONE, 0)
+                .withParameters(Map.of("federated", "ON")))) {
+      source.run("CREATE DATABASE shop");
+      source.run(
+          "CREATE TABLE shop.remote (n INT) ENGINE = FEDERATED CONNECTION = 'mysql://u:secret@other.invalid/shop/t'");
+      SnapshotVolumes.snapshot(source, snapshot);
+    }
+    try (MysqlUnit clone = SnapshotVolumes.emptyClone(image)) {
+      SnapshotVolumes.provision(snapshot, clone);
+      SnapshotVolumes.restore(clone, null, null);
+      clone.start();
+      assertThat(clone.rows("SHOW TABLES FROM shop")).isEmpty();
     }
   }
 

@@ -112,6 +112,7 @@ class MysqlSnapshotIT {
         .hasMessageContaining("shop.old (MyISAM)");
     source.run("DROP TABLE shop.old");
     source.run("CREATE TABLESPACE inside ADD DATAFILE 'inside.ibd'");
+    source.run("CREATE UNDO TABLESPACE undo_inside ADD DATAFILE 'inside.ibu'");
   }
 
   @ParameterizedTest
@@ -126,12 +127,16 @@ class MysqlSnapshotIT {
           .settle();
       createOrders(source);
       source.run("CREATE EVENT shop.yearly ON SCHEDULE EVERY 1 YEAR STARTS '2037-01-01' DO DO 1");
+      source.run("CREATE TABLE shop.large (id INT PRIMARY KEY, content LONGTEXT)");
+      source.run("INSERT INTO shop.large VALUES (1, REPEAT('x', 17 << 20))");
       insert(source, 1);
       await().until(() -> replica.value(GTIDS).equals(source.value(GTIDS)));
       Map<String, String> position;
       try (MysqlWriter writer = MysqlWriter.to(List.of(source), 2)) {
         await().until(() -> writer.count() > 20);
+        int logs = replica.rows("SHOW BINARY LOGS").size();
         position = SnapshotVolumes.prepare(replica);
+        assertThat(replica.rows("SHOW BINARY LOGS")).as("a large log is rotated").hasSize(logs + 1);
         SnapshotVolumes.snapshot(replica, snapshot);
       }
       replica.run("STOP REPLICA");
@@ -150,6 +155,37 @@ class MysqlSnapshotIT {
           .isEmpty();
       assertThat(target.value("SELECT status FROM information_schema.events")).isEqualTo("ENABLED");
       insert(target, 0);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("images")
+  void snapshotOfGroupMemberLeavesItsGroup(String image, @TempDir Path snapshot) throws Exception {
+    String gtids;
+    try (MysqlUnit primary =
+            MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.GROUP_REPLICATION, 0));
+        MysqlUnit secondary =
+            MysqlUnit.running(MysqlUnit.Plan.of(image, MysqlEngine.GROUP_REPLICATION, 1))) {
+      new GroupLoop(List.of(primary, secondary), "repl secret").settle();
+      createOrders(primary);
+      insert(primary, 1);
+      gtids = primary.value(GTIDS);
+      await().until(() -> secondary.value(GTIDS).equals(gtids));
+      SnapshotVolumes.prepare(secondary);
+      SnapshotVolumes.snapshot(secondary, snapshot);
+    }
+    try (MysqlUnit clone = SnapshotVolumes.emptyClone(image)) {
+      SnapshotVolumes.provision(snapshot, clone);
+      SnapshotVolumes.restore(clone, null, null);
+      clone.start();
+
+      assertThat(clone.value(GTIDS)).isEqualTo(gtids);
+      assertThat(
+              clone.rows(
+                  "SELECT channel_name FROM mysql.slave_master_info UNION SELECT channel_name FROM mysql.slave_relay_log_info"))
+          .isEmpty();
+      insert(clone, 2);
+      assertThat(clone.value(ROWS)).isEqualTo("1,2");
     }
   }
 
