@@ -176,3 +176,25 @@ func TestLiveObjects(t *testing.T) {
 		t.Fatalf("%s has no object of a kind with a rule", file)
 	}
 }
+
+func TestClones(t *testing.T) {
+	for _, c := range []struct{ phase, condition, status, rules string }{
+		{"Creating", "Ready", "False", progressing},
+		{"Ready", "Copied", "True", healthy},
+		{"Refreshing", "Copied", "Unknown", progressing},
+		{"Ready", "Copied", "False", degraded},
+		{"Failed", "Copied", "False", degraded},
+		{"Expired", "Expired", "True", healthy},
+	} {
+		expectRules(t, object{Object: map[string]any{
+			"apiVersion": "platform." + group + "/v1alpha1",
+			"kind":       "Clone",
+			"metadata":   map[string]any{"name": c.phase, "generation": int64(1)},
+			"status": map[string]any{
+				"observedGeneration": int64(1),
+				"phase":              c.phase,
+				"conditions":         []any{map[string]any{"type": c.condition, "status": c.status}},
+			},
+		}}, c.rules)
+	}
+}
