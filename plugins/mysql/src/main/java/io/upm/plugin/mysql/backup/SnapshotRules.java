@@ -13,11 +13,10 @@ import java.util.TreeMap;
 final class SnapshotRules {
   /** The values with which each commit and each page is safe on disk. */
   private static final Map<String, Set<String>> SAFE_VALUES =
-      new TreeMap<>(
-          Map.of(
-              "innodb_flush_log_at_trx_commit", Set.of("1"),
-              "sync_binlog", Set.of("1"),
-              "innodb_doublewrite", Set.of("1", "ON", "DETECT_AND_RECOVER")));
+      Map.of(
+          "innodb_flush_log_at_trx_commit", Set.of("1"),
+          "sync_binlog", Set.of("1"),
+          "innodb_doublewrite", Set.of("1", "ON", "DETECT_AND_RECOVER"));
 
   private static final String EXTERNAL_FILES =
       "SELECT path FROM information_schema.innodb_datafiles WHERE path LIKE '/%' OR path LIKE '../%' LIMIT 1";
@@ -28,7 +27,7 @@ final class SnapshotRules {
    * @throws PluginException of kind USER if the server is not fit for a snapshot
    */
   static void check(MysqlSession session) throws SQLException {
-    for (Map.Entry<String, Set<String>> variable : SAFE_VALUES.entrySet()) {
+    for (Map.Entry<String, Set<String>> variable : new TreeMap<>(SAFE_VALUES).entrySet()) {
       String value = session.global(variable.getKey());
       if (!variable.getValue().contains(value)) {
         throw PluginException.user(

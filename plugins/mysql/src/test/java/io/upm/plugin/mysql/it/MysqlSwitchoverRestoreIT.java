@@ -129,7 +129,8 @@ class MysqlSwitchoverRestoreIT implements AgentContext {
     unit.stop();
     new MysqlRestore(clock())
         .run(
-            new MysqlRestore.Parameters(backup, null, null, "true", until, history, null, null, null),
+            new MysqlRestore.Parameters(
+                backup, null, null, "true", until, history, null, null, null),
             context());
     unit.start();
     return unit.value("SELECT GROUP_CONCAT(n ORDER BY n) FROM shop.t");
