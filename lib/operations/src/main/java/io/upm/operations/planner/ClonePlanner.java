@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
 import io.upm.api.CloneStatus;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.operations.ViewException;
 import io.upm.operations.plan.Risk;
@@ -55,13 +56,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     existing.map(ObjectWrite::delete).ifPresent(plan::write);
     if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
       cluster.require(UnitSet.class, spec.unitSet());
-      boolean isMasked =
-          spec.mask() != null
-              || cluster
-                  .find(Clone.class, spec.unitSet())
-                  .filter(source -> source.getSpec().mask() != null)
-                  .isPresent();
-      if (!isMasked) {
+      if (spec.mask() == null && findMasked(spec.unitSet()).isEmpty()) {
         plan.risk(
             Risk.Kind.WIDENS_ACCESS,
             "The clone is not masked, so whoever may connect to it can read all data of %s."
@@ -79,6 +74,45 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     clone.getMetadata().setNamespace(cluster.namespace());
     clone.setSpec(spec);
     return plan.write(ObjectWrite.create(Clone.class, clone));
+  }
+
+  /** Whether a script masks a clone's data, in the clone itself or in its source. */
+  public static boolean isMasked(Clone clone) {
+    return clone.getSpec().mask() != null
+        || clone.crossesNamespaces()
+        || Optional.ofNullable(clone.getStatus())
+            .map(CloneStatus::data)
+            .filter(CloneStatus.CopiedData::masked)
+            .isPresent();
+  }
+
+  /**
+   * Returns the masked clone that a source's name stands for. A failed or expired Clone may have
+   * the name of another UnitSet, which it doesn't mask.
+   */
+  public Optional<Clone> findMasked(String name) {
+    return cluster
+        .find(Clone.class, name)
+        .filter(ClonePlanner::isMasked)
+        .filter(clone ->
+            cluster
+                .find(UnitSet.class, name)
+                .map(set -> owns(clone, set))
+                .orElse(!hasNoData(clone)));
+  }
+
+  /** Returns the UnitSet of a clone. It has none for a moment of each refresh. */
+  public Optional<UnitSet> findSet(Clone clone) {
+    return cluster
+        .find(UnitSet.class, clone.getMetadata().getName())
+        .filter(set -> owns(clone, set));
+  }
+
+  private static boolean owns(Clone clone, UnitSet set) {
+    return clone
+        .getMetadata()
+        .getUid()
+        .equals(set.getMetadata().getLabels().get(Names.LABEL_CLONE));
   }
 
   private void requireFreeName(String name, Optional<Clone> existing) {
@@ -181,20 +215,28 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
           "--mask",
           "The script must have 1 to %d characters.".formatted(CloneSpec.MAX_MASK_LENGTH));
     }
-    until.ifPresent(text -> {
-      Instant time =
-          TypedTime.parse(text.strip())
-              .orElseThrow(() ->
-                  ViewException.ofOption(
-                      ViewException.Kind.INVALID,
-                      "--until",
-                      "\"%s\" is not allowed: %s.".formatted(text, TypedTime.advice(text))));
-      if (time.isAfter(now)) {
-        throw ViewException.ofOption(
-            ViewException.Kind.REFUSED,
-            "--until",
-            "%s is in the future. Check the time zone.".formatted(time));
-      }
-    });
+    until.ifPresent(this::pastTime);
+  }
+
+  /**
+   * Parses the time of a clone's data.
+   *
+   * @throws ViewException if it is no time with a zone, or is in the future
+   */
+  public Instant pastTime(String text) {
+    Instant time =
+        TypedTime.parse(text.strip())
+            .orElseThrow(() ->
+                ViewException.ofOption(
+                    ViewException.Kind.INVALID,
+                    "--until",
+                    "\"%s\" is not allowed: %s.".formatted(text, TypedTime.advice(text))));
+    if (time.isAfter(now)) {
+      throw ViewException.ofOption(
+          ViewException.Kind.REFUSED,
+          "--until",
+          "%s is in the future. Check the time zone.".formatted(time));
+    }
+    return time;
   }
 }
