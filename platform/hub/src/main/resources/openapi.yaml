@@ -1364,7 +1364,7 @@ paths:
     delete:
       operationId: discardBackup
       tags: [Backups]
-      summary: Deletes a backup from its bucket.
+      summary: Deletes a backup from its bucket, or a snapshot.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
@@ -1875,6 +1875,132 @@ paths:
         - {$ref: '#/components/parameters/emergency'}
         - {$ref: '#/components/parameters/idempotencyKey'}
         - {$ref: '#/components/parameters/reviewed'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/clones:
+    get:
+      operationId: listClones
+      tags: [Clones]
+      summary: Lists the clones in a project.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {name: from, in: query, description: Lists only the clones of this UnitSet of the project., schema: {type: string}}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CloneList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createClone
+      tags: [Clones]
+      summary: Creates a clone, which replaces a failed or expired one of its name.
+      description: Its action for approval rules and the audit log is unitset.restore, also with a script. A plain copy of a masked clone has clone.create.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+        - {$ref: '#/components/parameters/reviewed'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewClone'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/clones/{id}:
+    get:
+      operationId: getClone
+      tags: [Clones]
+      summary: Returns a clone.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+      responses:
+        '200':
+          description: The request succeeded.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Clone'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: changeClone
+      tags: [Clones]
+      summary: Changes when a clone expires.
+      description: Its action is clone.extend for a later expiry, and otherwise unitset.delete.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+        - {$ref: '#/components/parameters/reviewed'}
+        - {$ref: '#/components/parameters/ifMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CloneChange'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteClone
+      tags: [Clones]
+      summary: Deletes a clone with its UnitSet and its volumes.
+      description: Its action is unitset.delete.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+        - {$ref: '#/components/parameters/reviewed'}
+        - {$ref: '#/components/parameters/ifMatch'}
+      responses:
+        '200': {$ref: '#/components/responses/Changed'}
+        '202': {$ref: '#/components/responses/Started'}
+        default: {$ref: '#/components/responses/Problem'}
+  /clusters/{cluster}/projects/{project}/clones/{id}/refresh:
+    post:
+      operationId: refreshClone
+      tags: [Clones]
+      summary: Replaces a clone's data by a new copy. Its address and its passwords stay.
+      description: Its action is unitset.restore. A masked clone that gets neither a new script nor a time has clone.refresh.
+      parameters:
+        - {$ref: '#/components/parameters/cluster'}
+        - {$ref: '#/components/parameters/project'}
+        - {$ref: '#/components/parameters/id'}
+        - {$ref: '#/components/parameters/dryRun'}
+        - {$ref: '#/components/parameters/confirm'}
+        - {$ref: '#/components/parameters/reason'}
+        - {$ref: '#/components/parameters/emergency'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+        - {$ref: '#/components/parameters/reviewed'}
+        - {$ref: '#/components/parameters/ifMatch'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CloneRefresh'}
       responses:
         '200': {$ref: '#/components/responses/Changed'}
         '202': {$ref: '#/components/responses/Started'}
@@ -3400,6 +3526,7 @@ components:
         memory: {type: string}
         lastBackup: {type: string, format: date-time}
         backupScheduled: {type: boolean}
+        cloned: {type: boolean, description: Whether a clone has created it.}
         created: {type: string, format: date-time}
         stale: {type: boolean, description: True while its cluster is unreachable. The row is then the last known state.}
     UnitSetList:
@@ -3580,12 +3707,16 @@ components:
         spec: {type: object, additionalProperties: true, description: 'The spec, with the recorded defaults filled in.'}
         capabilities:
           type: array
-          description: "What the plugin offers in the set's mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck and onlineUpgrade. Absent while the plugin is missing."
+          description: "What the plugin offers in the set's mode: backups, logArchive, recovery, import, standby, activity, upgradeCheck, onlineUpgrade and snapshots. Absent while the plugin is missing."
           items: {type: string}
         pluginVersion: {type: string, description: The pinned plugin version.}
         managedBy: {type: string}
         proxyOf: {type: string, description: The database whose spec.proxy created this set.}
         copyOf: {type: string, description: The database whose running upgrade or rehearsal created this set. The hub doesn't edit or delete such a copy.}
+        clonable: {type: boolean, description: Whether its engine can be cloned.}
+        maskable: {type: boolean, description: Whether a script can mask its clones.}
+        asClone: {$ref: '#/components/schemas/Clone', description: The clone that this set belongs to. Deleting the set deletes it.}
+        staging: {type: boolean, description: Whether it is the temporary set that prepares a clone's data. The hub doesn't edit such a set.}
         permissions:
           type: array
           items: {$ref: '#/components/schemas/Permission'}
@@ -3964,7 +4095,7 @@ components:
         action: {type: string}
         content:
           type: string
-          enum: [full, incremental, partial]
+          enum: [full, incremental, partial, snapshot]
         phase:
           type: string
           enum: [Pending, Running, Succeeded, Failed, Discarding]
@@ -4236,6 +4367,7 @@ components:
         parameters: {type: object, additionalProperties: true, description: Those that the store does not provide.}
         verify: {type: boolean}
         keep: {type: boolean, description: Exempts it from retention.}
+        snapshot: {type: boolean, description: 'Takes a snapshot of the data volume, instead of store, action and parameters.'}
       additionalProperties: false
     BackupPolicy:
       type: object
@@ -4251,6 +4383,7 @@ components:
         logSchedule: {type: string}
         fullEvery: {type: string}
         verify: {type: boolean}
+        snapshots: {type: object, additionalProperties: true, description: The schedule of snapshots. A new policy keeps it. Only a change of the spec edits it.}
       additionalProperties: false
     BackupSchedule:
       type: object
@@ -4387,6 +4520,89 @@ components:
         searched: {type: string, format: date-time, description: 'When that search began. Without it, the accidents are unknown.'}
         searching: {type: boolean}
         problem: {type: string, description: Why a later search has failed.}
+    NewClone:
+      type: object
+      description: A copy of a UnitSet with one unit and its own passwords.
+      required: [name, from]
+      properties:
+        name: {type: string}
+        from: {type: string, description: The UnitSet to copy. It may be another clone.}
+        fromProject: {type: string, description: 'Its project, if that is another one. It must then be a masked clone that allows this project.'}
+        until: {type: string, description: 'The time of the data, with its zone. Defaults to the present.'}
+        backup: {type: string, description: A backup or snapshot to start from.}
+        via: {type: string, enum: [Snapshot, Bucket], description: Defaults to a snapshot if the volume has them.}
+        mask: {type: string, description: 'The script that masks the data before the first login, with up to 60,000 characters. The audit log gets only its digest.'}
+        omit:
+          type: array
+          description: The kinds of data that the clone may lack, as in a restore.
+          items: {type: string}
+        expiresAfter: {type: string, description: 'Such as 3d. By default, it does not expire.'}
+        refreshSchedule: {type: string, description: In cron format.}
+        timeZone: {type: string, description: That of the schedule. Defaults to Etc/UTC.}
+        allowedProjects:
+          type: array
+          description: The projects that may copy this clone. It needs a script.
+          items: {type: string}
+      additionalProperties: false
+    CloneRefresh:
+      type: object
+      description: The new copy of a clone.
+      properties:
+        until: {type: string, description: 'The time of the data, with its zone. Defaults to the present.'}
+        mask: {type: string, description: A new script for a clone that has one.}
+      additionalProperties: false
+    CloneChange:
+      type: object
+      description: A new expiry.
+      required: [expiresIn]
+      properties:
+        expiresIn: {type: string, description: 'The time from now, such as 3d.'}
+      additionalProperties: false
+    CloneList:
+      type: object
+      description: A list.
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Clone'}
+    Clone:
+      type: object
+      description: A clone. While it has data, its UnitSet has the same name.
+      required: [etag, name, from, fromProject, phase, deleting, message, failed, masked, allowedProjects, created]
+      properties:
+        etag: {$ref: '#/components/schemas/Etag'}
+        name: {type: string}
+        from: {type: string}
+        fromProject: {type: string}
+        phase:
+          type: string
+          enum: [Creating, Ready, Refreshing, Failed, Expired]
+        deleting: {type: boolean}
+        message: {type: string, description: 'The current step, or the result.'}
+        failed: {type: boolean, description: Whether its last copy has failed. After a refresh it is then Ready with its previous data.}
+        masked: {type: boolean, description: 'Whether a script masks its data, here or in its source.'}
+        maskDigest: {type: string, description: The SHA-256 of its own script.}
+        data:
+          type: object
+          description: The copy that it has.
+          required: [method, time, version]
+          properties:
+            method: {type: string, enum: [Snapshot, Bucket]}
+            time: {type: string, format: date-time}
+            version: {type: string}
+            note: {type: string, description: 'Why the bucket was used, or why the data are not current.'}
+        until: {type: string, description: The time that was requested for its data.}
+        refresh: {type: string, description: It changes with each requested refresh.}
+        expires: {type: string, format: date-time}
+        refreshSchedule: {type: string}
+        timeZone: {type: string}
+        nextRefresh: {type: string, format: date-time}
+        allowedProjects:
+          type: array
+          items: {type: string}
+        secret: {type: string, description: The connection Secret of its administrator.}
+        created: {type: string, format: date-time}
     NewRecovery:
       type: object
       description: What to recover. It needs either before or until.
@@ -4488,7 +4704,7 @@ components:
         name: {type: string}
         from: {type: string, description: The UnitSet that was backed up. It may have been deleted.}
         store: {type: string, description: 'A BackupStore whose bucket is read instead of the Backup objects. from may then be NAMESPACE/SET.'}
-        backup: {type: string}
+        backup: {type: string, description: A snapshot can't be combined with until or store.}
         until: {type: string, description: 'A time with its zone, or latest.'}
         before: {$ref: '#/components/schemas/Accident', description: 'Stops just before this listed accident, instead of backup and until.'}
         units: {type: integer}

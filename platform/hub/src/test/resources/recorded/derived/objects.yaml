@@ -249,6 +249,23 @@ spec: {unitSet: reports, version: '18.6', stage: Rehearse}
 status: {since: '2026-12-29T02:10:00Z', phase: Succeeded, message: The rehearsal has passed., observedGeneration: 1, writer: reports, fromVersion: '17.10',
   conversionSeconds: 95, notes: [Two indexes are rebuilt.], obstacles: [Table public.visits has no primary key.]}
 ---
+# A masked clone, and an unmasked one whose refresh has failed. Their sets are left out too.
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Clone
+metadata: {name: orders-masked, namespace: shop}
+spec: {unitSet: orders, mask: "UPDATE customers SET email = id || '@example.com';", expiresAfter: 3d, refreshSchedule: '@daily', allowedNamespaces: [sandbox]}
+status: {phase: Ready, message: 'It has the masked data of orders as of 2026-12-29T02:05:00Z.', observedGeneration: 1, nextRefreshTime: '2026-12-30T00:00:00Z',
+  binding: {name: orders-masked-admin-connection}, data: {method: Snapshot, time: '2026-12-29T02:05:00Z', masked: true, version: '17.10'}}
+---
+apiVersion: platform.upm.syntropycloud.io/v1alpha1
+kind: Clone
+metadata: {name: orders-qa, namespace: shop}
+spec: {unitSet: orders, via: Bucket}
+status: {phase: Ready, message: 'The refresh has failed, and the clone has kept its data. The volume is full.', observedGeneration: 1,
+  binding: {name: orders-qa-admin-connection}, data: {method: Bucket, time: '2026-12-28T20:00:00Z', masked: false, version: '17.10',
+    note: 'It is restored from the bucket, because spec.via is Bucket. That takes longer as the data grow.'},
+  conditions: [{type: Copied, status: 'False', reason: Failed, message: The volume is full., lastTransitionTime: '2026-12-29T02:10:00Z'}]}
+---
 # A user whose UnitSet was deleted.
 apiVersion: upm.syntropycloud.io/v1alpha1
 kind: DatabaseUser

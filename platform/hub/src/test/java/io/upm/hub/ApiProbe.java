@@ -218,6 +218,7 @@ record ApiProbe(
     String operate = "POST " + ORDERS + "/operations";
     String topology = "PATCH shop/postgresreplications/orders";
     String reader = ORDERS + "/database-users/orders-reader";
+    String clone = SHOP + "/clones/orders-masked";
     return List.of(
         read(Right.VIEW, ORDERS + "/upgrade-check", "GET shop/unitsets/orders"),
         write(
@@ -243,6 +244,16 @@ record ApiProbe(
             "{'load':true}",
             "PATCH shop/recoveries/any"),
         delete(Right.OWN, ORDERS + "/recoveries/orders-done", "DELETE shop/recoveries/any"),
+        read(Right.VIEW, SHOP + "/clones", "GET shop/clones"),
+        read(Right.VIEW, clone, "GET shop/clones/any"),
+        write(
+            Right.OWN,
+            "POST " + SHOP + "/clones",
+            "{'name':'dev','from':'orders'}",
+            "POST shop/clones"),
+        write(Right.OWN, "POST " + clone + "/refresh", "{}", "PATCH shop/clones/any"),
+        write(Right.OWN, "PATCH " + clone, "{'expiresIn':'7d'}", "PATCH shop/clones/any"),
+        delete(Right.OWN, clone + "?confirm=orders-masked", "DELETE shop/clones/any"),
         write(
             Right.DEVELOP,
             "POST " + reader + "/password",

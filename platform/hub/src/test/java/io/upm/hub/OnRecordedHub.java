@@ -63,7 +63,7 @@ abstract class OnRecordedHub {
         switch (plural) {
           case "unitsets", "units", "projects" -> "/apis/upm.syntropycloud.io/v1alpha2";
           case "rolebindings", "clusterrolebindings" -> "/apis/rbac.authorization.k8s.io/v1";
-          case "recoveries", "upgrades" -> "/apis/platform.upm.syntropycloud.io/v1alpha1";
+          case "recoveries", "upgrades", "clones" -> "/apis/platform.upm.syntropycloud.io/v1alpha1";
           case "storageclasses" -> "/apis/storage.k8s.io/v1";
           default ->
               CORE_KINDS.contains(plural) ? "/api/v1" : "/apis/upm.syntropycloud.io/v1alpha1";

@@ -49,6 +49,7 @@ public record FeedItem(
   /**
    * What a list shows of a UnitSet. Missing texts and times are empty.
    *
+   * @param cloned whether a Clone has created it
    * @param coverage null if the runtime or the link doesn't report it
    */
   public record SetSummary(
@@ -65,6 +66,7 @@ public record FeedItem(
       String storageSize,
       String memory,
       String created,
+      boolean cloned,
       @Nullable CoverageStatus coverage,
       Related related) {
     public SetSummary {
@@ -96,6 +98,7 @@ public record FeedItem(
           storageSize,
           memory,
           created,
+          cloned,
           coverage,
           other);
     }

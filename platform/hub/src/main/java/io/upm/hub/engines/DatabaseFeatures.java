@@ -6,6 +6,7 @@ import io.upm.hub.engines.backup.BackupRoutes;
 import io.upm.hub.engines.backup.BackupStoreRoutes;
 import io.upm.hub.engines.backup.BucketReads;
 import io.upm.hub.engines.backup.RecoveryRoutes;
+import io.upm.hub.engines.clone.CloneRoutes;
 import io.upm.hub.engines.database.ConnectionRoutes;
 import io.upm.hub.engines.database.FleetListRoutes;
 import io.upm.hub.engines.database.OnlineUpgradeRoutes;
@@ -69,6 +70,7 @@ public final class DatabaseFeatures implements AutoCloseable {
     new BackupRoutes(sets).addTo(routes);
     new AccidentRoutes(sets).addTo(routes);
     new RecoveryRoutes(sets, buckets).addTo(routes);
+    new CloneRoutes(sets).addTo(routes);
     new BackupStoreRoutes(sets.fleet(), sets.engines(), buckets).addTo(routes);
     routes.post(
         ClusterRoutes.PROJECT + "/restores",

@@ -90,7 +90,7 @@ public final class ChangeExecutor {
                 .formatted(
                     write.kind(),
                     write.name(),
-                    redaction.text(redaction.object(write.body()).toString())))
+                    redaction.text(redaction.object(MaskScripts.inBody(write)).toString())))
         .collect(Collectors.joining("\n"));
   }
 

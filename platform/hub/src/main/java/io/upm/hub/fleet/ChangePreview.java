@@ -107,6 +107,7 @@ public final class ChangePreview {
               write.verb() == ClusterWrite.Verb.DELETE ? HubJson.object() : written.object(),
               written.warnings()));
     }
+    change.requirePermissions();
     return new ChangePreview(change, effects);
   }
 
@@ -154,6 +155,7 @@ public final class ChangePreview {
   public Map<String, String> uids(Map<String, String> path) {
     var objects = new ArrayList<JsonNode>();
     effects.forEach(effect -> objects.add(effect.before()));
+    change.sources().forEach(source -> objects.add(UserCluster.toJson(source)));
     if (!path.getOrDefault("name", "").isEmpty()) {
       change
           .cluster()
@@ -221,7 +223,8 @@ public final class ChangePreview {
             case DELETE -> "delete";
           };
       lines.add("%s %s %s".formatted(verb, write.kind(), write.name()));
-      for (FieldChange field : effect.writtenFields()) {
+      for (FieldChange written : effect.writtenFields()) {
+        FieldChange field = MaskScripts.inField(write.kind(), written);
         if (!field.before().isEmpty()) {
           lines.add("- %s: %s".formatted(field.path(), redaction.text(field.before())));
         }

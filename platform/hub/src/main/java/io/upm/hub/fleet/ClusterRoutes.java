@@ -16,6 +16,7 @@ public final class ClusterRoutes {
   public static final String CLUSTER = "/clusters/{cluster}";
   public static final String PROJECT = CLUSTER + "/projects/{project}";
   public static final String UNIT_SET = PROJECT + "/unitsets/{name}";
+  public static final String CLONES = PROJECT + "/clones";
 
   /** Turns a request into a change. It may read from the cluster, and writes nothing. */
   @FunctionalInterface

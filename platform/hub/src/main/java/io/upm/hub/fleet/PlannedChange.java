@@ -1,9 +1,12 @@
 package io.upm.hub.fleet;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.hub.api.ApiProblem;
+import io.upm.hub.api.HubPermission;
 import io.upm.operations.plan.Risk;
 import io.upm.operations.planner.OperationPlan;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,8 @@ public final class PlannedChange {
   private final List<Risk> risks = new ArrayList<>();
   private final Map<String, String> requestFields = new HashMap<>();
   private final List<String> varyingFields = new ArrayList<>();
+  private final List<HasMetadata> sources = new ArrayList<>();
+  private final Map<HubPermission, String> refusalsWithout = new EnumMap<>(HubPermission.class);
   private String summary = "";
   private String command = "";
   private boolean mayLoseData;
@@ -93,6 +98,38 @@ public final class PlannedChange {
   public PlannedChange warn(String warning) {
     warnings.add(warning);
     return this;
+  }
+
+  /** Declares a risk that neither the plan nor the writes show. */
+  public PlannedChange risking(Risk.Kind kind, String message) {
+    risks.add(new Risk(kind, message));
+    return this;
+  }
+
+  /** Ties the review and the approval to an object that is only read, such as a copy's source. */
+  public PlannedChange concerning(HasMetadata source) {
+    sources.add(source);
+    return this;
+  }
+
+  List<HasMetadata> sources() {
+    return List.copyOf(sources);
+  }
+
+  /** Requires a permission in the project, beside the rights that the writes need. */
+  public PlannedChange requiring(HubPermission permission, String refusal) {
+    refusalsWithout.put(permission, refusal);
+    return this;
+  }
+
+  void requirePermissions() {
+    refusalsWithout.forEach((permission, refusal) -> {
+      if (!cluster.may(permission, project)) {
+        // An unreachable cluster grants nothing. A run waits out an outage, but fails on a denial.
+        cluster.requireReachable();
+        throw new ApiProblem(ApiProblem.Reason.FORBIDDEN, refusal);
+      }
+    });
   }
 
   /**

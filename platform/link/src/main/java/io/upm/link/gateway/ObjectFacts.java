@@ -74,6 +74,7 @@ public final class ObjectFacts {
         set.at("/spec/storageSize").asText(dataSize),
         text(set, "/spec/resources/limits/memory", "/status/defaults/memory"),
         text(set, "/metadata/creationTimestamp"),
+        isOfClone(set),
         FeedItem.JSON.convertValue(set.path("status").get("coverage"), CoverageStatus.class),
         new FeedItem.Related(
             "",
@@ -138,14 +139,21 @@ public final class ObjectFacts {
             .orElse("");
   }
 
-  /** Returns when a Backup succeeded; empty if it didn't, or has only logs. */
+  /**
+   * Returns when a Backup succeeded; empty if it didn't, has only logs, or lasts only while a clone
+   * is copied.
+   */
   static String backupTime(JsonNode backup) {
     boolean onlyLogs =
         backup.at("/status/values").has("recoverableUntil")
             && backup.at("/status/values").has("base");
-    return text(backup, "/status/phase").equals("Succeeded") && !onlyLogs
+    return text(backup, "/status/phase").equals("Succeeded") && !onlyLogs && !isOfClone(backup)
         ? text(backup, "/status/completionTime")
         : "";
+  }
+
+  private static boolean isOfClone(JsonNode object) {
+    return object.at("/metadata/labels").has(Names.LABEL_CLONE);
   }
 
   private static JsonNode condition(JsonNode object, String type) {

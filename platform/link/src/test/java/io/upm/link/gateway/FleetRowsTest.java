@@ -108,6 +108,7 @@ class FleetRowsTest {
         "1Gi",
         "",
         "2026-11-01T00:00:00Z",
+        /* cloned= */ false,
         /* coverage= */ null,
         FeedItem.Related.NONE);
   }

@@ -29,6 +29,7 @@ import io.upm.hub.fleet.KubernetesErrors;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.operations.EngineCapabilities;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.RecoveryWindow;
 import io.upm.operations.catalog.StoredBackup;
@@ -38,6 +39,7 @@ import io.upm.operations.planner.BackupPlanner;
 import io.upm.operations.planner.KnownEngine;
 import io.upm.operations.planner.OperationPlan;
 import io.upm.records.catalog.ArchiveReport;
+import io.upm.spi.capability.Capability;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public record BackupRoutes(RequestedSet.Finder sets) {
   private static final String BACKUPS = ClusterRoutes.UNIT_SET + "/backups";
   private static final String SCHEDULES = ClusterRoutes.UNIT_SET + "/backup-schedules";
+  private static final String SNAPSHOTS = "snapshots";
   private static final List<String> POLICY_TEXTS =
       List.of("store", "schedule", "timeZone", "keepFor", "action", "logSchedule", "fullEvery");
   private static final List<String> POLICY_FLAGS = List.of("archiveLogs", "verify");
@@ -218,13 +221,16 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         status.map(BackupStatus::location).orElse(null),
         status.map(BackupStatus::trial).map(TrialStatus::passed).orElse(null),
         backup.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_SCHEDULED),
-        CatalogCodec.fromObject(backup).filter(StoredBackup::startsSet).isPresent(),
+        CatalogCodec.fromObject(backup)
+            .filter(stored -> stored.startsSet() || backup.getSpec().takesSnapshot())
+            .isPresent(),
         namesakes.isOfEarlierDatabase(backup),
         namesakes.ownerOf(backup).map(Namesakes.Namesake::since).orElse(null));
   }
 
   private PlannedChange create(ApiCall call) {
-    RequestFields fields = call.fields("store", "action", "parameters", "verify", "keep");
+    RequestFields fields =
+        call.fields("store", "action", "parameters", "verify", "keep", "snapshot");
     RequestedSet set = sets.of(call);
     var planner =
         new BackupPlanner(
@@ -232,6 +238,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
             set.cluster()
                 .find(BackupSchedule.class, set.project(), Names.backupSchedule(set.name())),
             () -> set.knownEngine().orElseThrow());
+    if (fields.flag("snapshot").orElse(false)) {
+      return snapshot(set, planner, fields);
+    }
     List<String> actions =
         backupActions(set.requireEngine()).stream().map(EngineSpec.Action::name).toList();
     if (actions.isEmpty()) {
@@ -266,6 +275,35 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .describe("Back up %s to %s.".formatted(set.name(), store), command.in(set.project()));
   }
 
+  private static PlannedChange snapshot(
+      RequestedSet set, BackupPlanner planner, RequestFields fields) {
+    Stream.of("store", "action", "parameters")
+        .filter(fields::has)
+        .findFirst()
+        .ifPresent(field -> {
+          throw ApiProblem.invalid(
+              field, "A snapshot stores nothing in a bucket, so omit this field.");
+        });
+    EngineSpec engine = set.requireEngine();
+    if (!new EngineCapabilities(engine).of(set.spec()).contains(Capability.Kind.SNAPSHOTS)) {
+      throw ApiProblem.invalid(
+          "snapshot", "The plugin for %s takes no snapshots.".formatted(engine.displayName()));
+    }
+    boolean keep = fields.flag("keep").orElse(false);
+    boolean verify = fields.flag("verify").orElse(false);
+    return set.change("backup.create")
+        .following(
+            planner.snapshot(BackupPlanner.defaultName(set.name(), Instant.now()), keep, verify))
+        .takingTime()
+        .blame("spec.", "")
+        .describe(
+            "Take a snapshot of the data volume of %s.".formatted(set.name()),
+            ShellCommand.upm("backup", set.name(), "--snapshot")
+                .flag("--verify", verify)
+                .flag("--keep", keep)
+                .in(set.project()));
+  }
+
   /** The API server accepts any name, and a set whose store is missing rolls out no change. */
   public static String existingStore(UserCluster cluster, String project, RequestFields fields) {
     return fields
@@ -297,8 +335,8 @@ public record BackupRoutes(RequestedSet.Finder sets) {
     UserCluster cluster = sets.fleet().of(call);
     String project = call.path("project");
     String name = call.path("id");
-    if (!CatalogCodec.setOf(cluster.require(Backup.class, project, name))
-        .equals(call.path("name"))) {
+    Backup backup = cluster.require(Backup.class, project, name);
+    if (!CatalogCodec.setOf(backup).equals(call.path("name"))) {
       throw ApiProblem.notFound("Backup", name);
     }
     ObjectNode patch = Patches.specField("discard", BooleanNode.TRUE);
@@ -307,7 +345,9 @@ public record BackupRoutes(RequestedSet.Finder sets) {
         .losesData(name)
         .takingTime()
         .describe(
-            "Delete the backup %s from its bucket.".formatted(name),
+            backup.getSpec().takesSnapshot()
+                ? "Delete the snapshot %s.".formatted(name)
+                : "Delete the backup %s from its bucket.".formatted(name),
             ShellCommand.patch("backup", name, patch).in(project));
   }
 
@@ -376,14 +416,22 @@ public record BackupRoutes(RequestedSet.Finder sets) {
   }
 
   private PlannedChange setPolicy(ApiCall call) {
-    ObjectNode policy = policy(RequestFields.of(call.body(), ""));
+    JsonNode body =
+        call.body() instanceof ObjectNode sent ? sent.deepCopy().without(SNAPSHOTS) : call.body();
+    ObjectNode policy = policy(RequestFields.of(body, ""));
     RequestedSet set = sets.of(call);
+    JsonNode current = UserCluster.toJson(set.spec()).path("backup");
+    // A listed policy can be sent back, and keeps its snapshots.
+    if (call.body().has(SNAPSHOTS)
+        && !call.body().path(SNAPSHOTS).equals(current.path(SNAPSHOTS))) {
+      throw ApiProblem.invalid(SNAPSHOTS, "Change spec.backup.snapshots in the UnitSet's spec.");
+    }
     policy.put(
         "store", existingStore(set.cluster(), set.project(), RequestFields.of(call.body(), "")));
     // In a merge patch, only null removes a field that the new policy omits.
-    UserCluster.toJson(set.spec())
-        .path("backup")
-        .properties()
+    current
+        .propertyStream()
+        .filter(field -> !field.getKey().equals(SNAPSHOTS))
         .forEach(field -> policy.putIfAbsent(field.getKey(), NullNode.getInstance()));
     return policyChange(
             set, "backup-policy.set", "Schedule backups of %s.".formatted(set.name()), policy)

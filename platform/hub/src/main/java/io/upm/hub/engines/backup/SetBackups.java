@@ -40,6 +40,13 @@ public record SetBackups(
     return hasLogArchive(stored) ? stored.withLogArchive() : stored;
   }
 
+  /** Returns the Backup with a name, if that is a snapshot. */
+  public Optional<Backup> findSnapshot(String backup) {
+    return objects.stream()
+        .filter(one -> one.getMetadata().getName().equals(backup) && one.getSpec().takesSnapshot())
+        .findFirst();
+  }
+
   /** Whether the Backup with a name belongs to an earlier database. */
   public boolean isOfEarlierDatabase(String backup) {
     return objects.stream()

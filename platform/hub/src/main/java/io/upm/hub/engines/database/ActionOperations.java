@@ -16,6 +16,7 @@ import io.upm.operations.operation.Target;
 import io.upm.operations.planner.LifecyclePlanner;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.activity.EngineActivity;
+import io.upm.spi.capability.SnapshotCapability;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,13 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
   private static final Set<String> OFFERED_PURPOSES =
       Set.of(EngineSpec.Action.GENERAL, EngineSpec.Action.RESTORE);
 
+  /** Each is one step of a rebuild, a Backup or a restore, and does nothing useful alone. */
+  private static final Set<String> STEPS =
+      Set.of(
+          ActionDescriptor.CLONE,
+          SnapshotCapability.TAKE_ACTION,
+          SnapshotCapability.RESTORE_ACTION);
+
   static ActionOperations of(RequestedSet set, Snapshot snapshot) {
     return new ActionOperations(
         set, snapshot, BackupStoreRoutes.storeNames(set.cluster(), set.project()));
@@ -36,9 +44,8 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
   List<SetOperation> all() {
     return set.engine().stream()
         .flatMap(engine -> engine.actions().stream())
-        .filter(action ->
-            OFFERED_PURPOSES.contains(action.purpose())
-                && !action.name().equals(ActionDescriptor.CLONE))
+        .filter(
+            action -> OFFERED_PURPOSES.contains(action.purpose()) && !STEPS.contains(action.name()))
         .map(this::operation)
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.database;
 
+import io.upm.api.Backup;
 import io.upm.api.BackupStore;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.UnitSet;
@@ -22,6 +23,7 @@ import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.LogFlush;
 import io.upm.operations.backup.RestoreChoice;
 import io.upm.operations.catalog.CatalogCodec;
+import io.upm.operations.catalog.StoredBackup;
 import io.upm.operations.catalog.StoredSet;
 import io.upm.operations.planner.CreatePlanner;
 import io.upm.operations.planner.RestorePlanner;
@@ -112,6 +114,10 @@ public final class RestoreRequest {
       return planFromBucket(readBucket(store), store, /* original= */ Optional.empty());
     }
     SetBackups backups = SetBackups.read(cluster, engines, project, from);
+    Optional<Backup> snapshot = backups.findSnapshot(backup);
+    if (snapshot.isPresent()) {
+      return planFromSnapshot(backups, snapshot.get());
+    }
     StoredSet stored = backups.storedSet();
     if (backups.isOfEarlierDatabase(backup)) {
       // The running set's logs don't continue an earlier database.
@@ -141,6 +147,33 @@ public final class RestoreRequest {
             "%s first archives its newest logs. That takes a few seconds, and at most 90 s."
                 .formatted(from))
         .preparedBy(() -> afterFlush(backups, store.get()));
+  }
+
+  /** A snapshot alone needs no bucket. */
+  private PlannedChange planFromSnapshot(SetBackups backups, Backup snapshot) {
+    if (!until.isEmpty()) {
+      throw ApiProblem.invalid(
+          "backup",
+          "%s is a snapshot, which is restored without later logs. For a point in time, omit it: the newest snapshot before that time is used anyway."
+              .formatted(backup));
+    }
+    StoredBackup base =
+        CatalogCodec.fromObject(snapshot)
+            .orElseThrow(() ->
+                ApiProblem.invalid(
+                    "backup",
+                    "Snapshot %s is not complete, has failed or is being deleted."
+                        .formatted(backup)));
+    var source =
+        new RestoreSource(
+            new StoredSet(project, from, List.of(base), /* logArchive= */ false),
+            new RestoreChoice(base, /* until= */ ""),
+            /* bucket= */ Optional.empty(),
+            backups.live(),
+            /* omittedByLogs= */ Optional.empty());
+    String store =
+        backups.live().map(set -> set.getSpec().backup()).map(SetBackupSpec::store).orElse("");
+    return describe(source, store, Optional.of(copiesDeclared()));
   }
 
   /** The backups from before a switchover have no Backup objects in this cluster. */
@@ -283,6 +316,10 @@ public final class RestoreRequest {
     if (!planner.knowsPolicies()) {
       // The plans of 0.3.0 lack it, and must keep their approvals.
       change.varies("spec.backup.keepFor");
+    }
+    if (source.choice().base().content() != StoredBackup.Content.SNAPSHOT) {
+      // A newer snapshot only makes the same restore faster.
+      change.varies("spec.restoreFrom.snapshot");
     }
     return change
         .following(planner.plan(failed))

@@ -1,8 +1,11 @@
 package io.upm.hub.engines.database;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.upm.api.Clone;
+import io.upm.api.EngineSpec;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -11,6 +14,10 @@ import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.api.HubPermission;
 import io.upm.hub.api.RequestFields;
+import io.upm.hub.engines.clone.CloneItem;
+import io.upm.hub.engines.clone.CloneRoutes;
+import io.upm.hub.engines.clone.CloneSupport;
+import io.upm.hub.engines.set.ClonedSet;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.engines.set.UnitSetRow;
@@ -52,6 +59,9 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       @Nullable String managedBy,
       @Nullable String proxyOf,
       @Nullable String copyOf,
+      @JsonUnwrapped CloneSupport cloning,
+      @Nullable CloneItem asClone,
+      boolean staging,
       List<HubPermission> permissions) {}
 
   public void addTo(ClusterRoutes routes) {
@@ -99,6 +109,8 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
     ObjectNode json = UserCluster.toJson(set);
     String pinned = set.getSpec().pluginVersion();
     UnitSetRow row = UnitSetRow.of(cluster.cluster(), set);
+    Optional<EngineSpec> engine = new RequestedSet(cluster, set, sets.engines()).engine();
+    Optional<ClonedSet> cloned = ClonedSet.of(cluster, set);
     return ApiReply.ok(
         new Detail(
             RequestedSet.edited(cluster, set).etag(),
@@ -108,15 +120,17 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             SetStatusReader.writable(snapshot, status),
             status,
             RequestedSet.visibleSpec(cluster, set),
-            new RequestedSet(cluster, set, sets.engines())
-                .engine()
-                .map(engine -> new EngineCapabilities(engine).of(set.effectiveSpec()))
+            engine
+                .map(one -> new EngineCapabilities(one).of(set.effectiveSpec()))
                 .map(kinds -> kinds.stream().map(Kind::id).toList())
                 .orElse(null),
             pinned.isEmpty() ? null : pinned,
             GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),
             UpgradeCopy.of(cluster, set).map(UpgradeCopy::original).orElse(null),
+            CloneSupport.of(engine),
+            cloned.flatMap(ClonedSet::owner).map(CloneItem::of).orElse(null),
+            cloned.filter(ClonedSet::isStaging).isPresent(),
             cluster
                 .cluster()
                 .reviews()
@@ -171,8 +185,12 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
   private PlannedChange delete(ApiCall call) {
     boolean deleteVolumes = call.flag("deleteVolumes");
     RequestedSet set = sets.of(call);
+    Optional<Clone> clone = ClonedSet.of(set.cluster(), set.set()).flatMap(ClonedSet::owner);
+    if (clone.isPresent()) {
+      return CloneRoutes.deleting(set.change(ClonedSet.DELETE_ACTION), clone.get());
+    }
     PlannedChange change =
-        set.change("unitset.delete")
+        set.change(ClonedSet.DELETE_ACTION)
             .confirmWith(set.name())
             .takingTime()
             .describe(

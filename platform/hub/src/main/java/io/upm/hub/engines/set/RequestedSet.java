@@ -18,6 +18,7 @@ import io.upm.hub.fleet.ClusterFleet;
 import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.fleet.EditedObject;
 import io.upm.hub.fleet.EngineCatalog;
+import io.upm.hub.fleet.MaskScripts;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.UserCluster;
@@ -122,7 +123,7 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   public static JsonNode withoutSecrets(UserCluster cluster, String project, JsonNode manifest) {
     return cluster.may(HubPermission.OWN, project)
         ? manifest
-        : new Redaction(List.of()).object(manifest);
+        : new Redaction(List.of()).object(MaskScripts.inUnitSet(manifest));
   }
 
   /** Hides what an action has reported from a viewer, because it can quote rows in any form. */
@@ -163,11 +164,13 @@ public record RequestedSet(UserCluster cluster, UnitSet set, EngineCatalog engin
   /**
    * Begins a change of this set.
    *
-   * @throws ApiProblem if it is the copy in an upgrade, and only the runtime may do that to it
+   * @throws ApiProblem if it is the copy in an upgrade or an unfinished clone, and only the runtime
+   *     may do that to it
    */
   public PlannedChange change(String action) {
     UpgradeCopy.of(cluster, set)
         .flatMap(copy -> copy.refusalOf(action))
+        .or(() -> ClonedSet.of(cluster, set).flatMap(cloned -> cloned.refusalOf(action)))
         .ifPresent(reason -> {
           throw ApiProblem.conflict(reason);
         });

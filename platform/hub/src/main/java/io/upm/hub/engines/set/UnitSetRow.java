@@ -32,6 +32,7 @@ public record UnitSetRow(
     @Nullable String memory,
     @Nullable String lastBackup,
     boolean backupScheduled,
+    boolean cloned,
     String created,
     boolean stale) {
 
@@ -59,6 +60,7 @@ public record UnitSetRow(
         orNull(set.memory()),
         orNull(related.lastBackup()),
         related.backupScheduled(),
+        set.cloned(),
         set.created(),
         !cluster.isReachable());
   }
@@ -93,6 +95,7 @@ public record UnitSetRow(
         memory,
         lastBackup,
         backupScheduled,
+        cloned,
         created,
         stale);
   }

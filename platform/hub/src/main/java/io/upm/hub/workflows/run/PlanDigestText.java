@@ -5,6 +5,7 @@ import io.upm.api.Names;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ChangePreview;
 import io.upm.hub.fleet.ClusterWrite;
+import io.upm.hub.fleet.MaskScripts;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.workflows.definition.StepRoutes;
 import io.upm.operations.plan.FieldChanges;
@@ -50,7 +51,7 @@ final class PlanDigestText {
     lines.add("  request " + call);
     new TreeMap<>(call.query())
         .forEach((name, value) -> lines.add("  query %s: %s".formatted(name, value)));
-    addLeaves("  body", secrets.json(call.body()), lines);
+    addLeaves("  body", secrets.json(MaskScripts.inRequest(call.route(), call.body())), lines);
     if (!change.previewed()) {
       lines.add("  not previewed");
     }
@@ -98,6 +99,7 @@ final class PlanDigestText {
                     ? " is created"
                     : write.verb() == ClusterWrite.Verb.DELETE ? " is deleted" : " is changed")),
         fields.stream()
+            .map(field -> MaskScripts.inField(write.kind(), field))
             .filter(field -> !field.path().endsWith(Names.ANNOTATION_RESTART))
             .filter(field -> varying.stream().noneMatch(prefix -> isBelow(field.path(), prefix)))
             .map(field ->

@@ -1,6 +1,8 @@
 package io.upm.hub.workflows.run;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.Clone;
+import io.upm.api.CloneStatus;
 import io.upm.api.Plugin;
 import io.upm.hub.api.HubJson;
 import io.upm.hub.fleet.ChangeOutcomes;
@@ -28,6 +30,7 @@ public record WrittenObject(
           "Backup",
           "Recovery",
           "Upgrade",
+          "Clone",
           "Plugin",
           "Database",
           "DatabaseUser",
@@ -128,6 +131,7 @@ public record WrittenObject(
       case "Backup" -> ofBackup(live);
       case "Recovery" -> ofRecovery(live.path("status"));
       case "Upgrade" -> ofUpgrade(live);
+      case "Clone" -> ofClone(UserCluster.convert(live, Clone.class));
       case "Plugin" -> ofPlugin(live);
       case "UnitSet" -> Progress.DONE;
       default -> ofReadiness(live);
@@ -226,6 +230,20 @@ public record WrittenObject(
     return status.has("refusal")
         ? report(State.FAILED, "has not reached its stage", status.at("/refusal/message").asText())
         : report(State.WAITING, "is running", message);
+  }
+
+  /** A clone whose refresh has failed is ready too, with its previous data. */
+  private Progress ofClone(Clone clone) {
+    CloneStatus status = clone.getStatus();
+    if (status == null || status.observedGeneration() < generation) {
+      return report(State.WAITING, "has not been reconciled yet", "");
+    }
+    if (!status.phase().isIdle()) {
+      return report(State.WAITING, "is being copied", status.message());
+    }
+    return status.phase() == CloneStatus.Phase.READY && !status.hasFailed()
+        ? Progress.DONE
+        : report(State.FAILED, "was not copied", status.message());
   }
 
   private Progress ofTestRestore(JsonNode trial) {

@@ -54,6 +54,7 @@ class SetHealthTest {
                     "",
                     "",
                     "",
+                    /* cloned= */ false,
                     null,
                     related),
                 NOW))
