@@ -30,7 +30,7 @@ export function DatabaseHeader({ tab }: { tab: string }) {
   const tabTitle = t(`tab.${tab}`);
   const modeName = useModeName();
   const { path, detail, open } = useDatabase();
-  const { row, writable, status } = detail;
+  const { row, writable, status, asClone } = detail;
   const engine = useOwnEngine().data;
   const offers = useOperations().data?.offers ?? [];
   const { titleOf } = useOfferText();
@@ -73,6 +73,15 @@ export function DatabaseHeader({ tab }: { tab: string }) {
             {detail.proxyOf && (
               <span>
                 {t('header.proxyOf')} <Link to={databasePath({ ...path, name: detail.proxyOf })}>{detail.proxyOf}</Link>
+              </span>
+            )}
+            {detail.staging && <span>{t('clones.staging')}</span>}
+            {asClone && (
+              <span>
+                {t(asClone.masked ? 'clones.maskedCloneOf' : 'clones.cloneOf')}{' '}
+                <Link to={databasePath({ ...path, project: asClone.fromProject, name: asClone.from }, 'clones')}>
+                  {asClone.from}
+                </Link>
               </span>
             )}
             {detail.copyOf && (

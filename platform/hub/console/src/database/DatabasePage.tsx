@@ -9,6 +9,7 @@ import { databasePath } from '../shared/paths';
 import { useApi } from '../shared/queries';
 import { Loading, QueryState } from '../shared/QueryState';
 import { BlockedSessions } from './activity/BlockedSessions';
+import { useClone } from './clones/useClone';
 import { DatabaseContext, useDatabase, useOwnEngine, type PageDialog } from './context';
 import './database.css';
 import { DatabaseHeader } from './DatabaseHeader';
@@ -25,11 +26,13 @@ const TABS = new Map<string, ComponentType>([
   ['operations', lazy(() => import('./operations/OperationsTab'))],
   ['upgrade', lazy(() => import('./upgrade/UpgradeTab'))],
   ['backups', lazy(() => import('./backups/BackupsTab'))],
+  ['clones', lazy(() => import('./clones/ClonesTab'))],
   ['parameters', lazy(() => import('./parameters/ParametersTab'))],
   ['access', lazy(() => import('./access/AccessTab'))],
 ]);
 
 const PageDialogs = lazy(() => import('./PageDialogs'));
+const OwnClone = lazy(() => import('./clones/OwnClone'));
 
 export default function DatabasePage() {
   const { cluster = '', project = '', name = '', '*': rest = '' } = useParams();
@@ -46,11 +49,26 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
   const gone = query.error && [403, 404].includes(query.error.status);
   // The dialog would open again for a new database with this name.
   if (gone && dialog) setDialog(undefined);
+  // A clone has no UnitSet before its first copy, for a moment of each refresh, and after it has expired.
+  const hasNoSet = query.error?.status === 404;
+  const clone = useClone(path, { enabled: hasNoSet || Boolean(query.data?.asClone) });
+  const header = <PageHeader title={path.name} parents={[{ label: t('header.databases'), to: '/databases' }]} />;
+  const cloneSection = clone && (
+    <Suspense fallback={<Loading />}>
+      <OwnClone path={path} clone={clone} />
+    </Suspense>
+  );
+  if (hasNoSet && clone) {
+    return (
+      <>
+        {header}
+        {cloneSection}
+      </>
+    );
+  }
   return (
     <>
-      {(!query.data || gone) && (
-        <PageHeader title={path.name} parents={[{ label: t('header.databases'), to: '/databases' }]} />
-      )}
+      {(!query.data || gone) && header}
       <QueryState query={query}>
         {(detail) => (
           <DatabaseContext value={{ path, detail, open: setDialog }}>
@@ -58,6 +76,7 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
               <DatabaseHeader tab={tab} />
               <TabBar current={tab} />
               {tab === 'summary' && <BlockedSessions />}
+              {tab === 'summary' && cloneSection}
               {[...TABS].map(
                 ([id, Tab]) =>
                   id === tab && (
@@ -86,6 +105,7 @@ function TabBar({ current }: { current: string }) {
     activity: detail.capabilities?.includes('activity') === false,
     access: engine && !engine.databases && !engine.users,
     backups: engine && !detail.capabilities?.includes('backups') && !engine.actions.some(isBackup),
+    clones: !detail.clonable || detail.staging,
     upgrade: Boolean(detail.copyOf) || !detail.capabilities?.some((id) => id === 'backups' || id === 'onlineUpgrade'),
   };
   const running = detail.status.calls.length;

@@ -11,6 +11,7 @@ import { TextField } from '../shared/Field';
 import { keys } from '../shared/keys';
 import { useApi } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
+import { DeleteCloneDialog } from './clones/dialogs';
 import { useDatabase, type PageDialog } from './context';
 import { OperationDialog } from './operations/OperationDialog';
 import { ChoiceField } from '../shared/ChoiceField';
@@ -22,6 +23,9 @@ interface Props {
 }
 
 export default function PageDialogs({ dialog, onClose }: Props & { dialog: PageDialog }) {
+  const { path, detail } = useDatabase();
+  const { asClone } = detail;
+  const navigate = useNavigate();
   switch (dialog.kind) {
     case 'operation':
       return (
@@ -32,7 +36,11 @@ export default function PageDialogs({ dialog, onClose }: Props & { dialog: PageD
     case 'spec':
       return <SpecDialog onClose={onClose} />;
     case 'delete':
-      return <DeleteDialog onClose={onClose} />;
+      return asClone ? (
+        <DeleteCloneDialog path={path} clone={asClone} onDone={() => void navigate('/databases')} onClose={onClose} />
+      ) : (
+        <DeleteDialog onClose={onClose} />
+      );
   }
 }
 

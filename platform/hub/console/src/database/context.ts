@@ -28,6 +28,7 @@ export function useDenial(permission: Permission): string | false {
   const { t } = useTranslation('database');
   const { detail } = useDatabase();
   if (detail.row.stale) return t('denied.stale');
+  if (detail.staging) return t('denied.staging');
   if (detail.copyOf && permission !== 'operate') return t('denied.copy', { name: detail.copyOf });
   return !detail.permissions.includes(permission) && t(`denied.${permission}`);
 }

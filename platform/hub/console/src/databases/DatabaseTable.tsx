@@ -38,9 +38,12 @@ export function DatabaseTable({ rows, sort, onSort }: Props) {
           title: t('common.name'),
           sortKey: by('name'),
           cell: (row) => (
-            <Link className="upm-nowrap" to={databasePath(row)}>
-              {row.name}
-            </Link>
+            <>
+              <Link className="upm-nowrap" to={databasePath(row)}>
+                {row.name}
+              </Link>
+              {row.cloned && <div className="upm-subtle upm-small">{t('databases.clone')}</div>}
+            </>
           ),
         },
         {
@@ -104,6 +107,7 @@ function LastBackup({ row }: { row: UnitSetRow }) {
   const { t } = useTranslation();
   const engine = useEngines(row.cluster).data?.items.find(({ type }) => type === row.engine);
   if (row.lastBackup) return <Time value={row.lastBackup} />;
+  if (row.cloned && !row.backupScheduled) return NONE;
   const unsupported = engine?.actions.every(({ purpose }) => purpose !== 'backup');
   const withoutSchedule = unsupported ? t('databases.noBackups') : t('databases.notScheduled');
   return <span className="upm-subtle">{row.backupScheduled ? t('databases.noBackupYet') : withoutSchedule}</span>;

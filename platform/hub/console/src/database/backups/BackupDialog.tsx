@@ -5,6 +5,7 @@ import { useIncomplete } from '../../forms/fieldState';
 import { isEmpty, labelOf, propertiesOf, type Values } from '../../forms/schema';
 import { SchemaForm } from '../../forms/SchemaForm';
 import { ChangeDialog } from '../../shared/ChangeDialog';
+import { ChoiceField } from '../../shared/ChoiceField';
 import { CheckField, SelectField } from '../../shared/Field';
 import { useDatabase, useOwnEngine } from '../context';
 import { remainingParameters, withFirst } from './backupSchemas';
@@ -23,6 +24,7 @@ export function BackupDialog({ actions, schedules, onClose }: Props) {
   const offered = withFirst(actions, schedules?.policy ? schedules.method : mode?.backupAction);
   const [actionName, setActionName] = useState<string>();
   const [parameters, setParameters] = useState<Values>({});
+  const [kind, setKind] = useState<'bucket' | 'snapshot'>('bucket');
   const [verify, setVerify] = useState(false);
   const [keep, setKeep] = useState(false);
   const action = offered.find(({ name }) => name === actionName) ?? offered[0];
@@ -30,10 +32,11 @@ export function BackupDialog({ actions, schedules, onClose }: Props) {
   const schema = remainingParameters(action);
   const incomplete = useIncomplete(schema, parameters);
   if (creation) return creation;
+  const toBucket = kind === 'bucket';
   const body = {
-    store,
-    action: action?.name,
-    parameters: isEmpty(parameters) ? undefined : parameters,
+    ...(toBucket
+      ? { store, action: action?.name, parameters: isEmpty(parameters) ? undefined : parameters }
+      : { snapshot: true }),
     verify: verify || undefined,
     keep: keep || undefined,
   };
@@ -41,14 +44,28 @@ export function BackupDialog({ actions, schedules, onClose }: Props) {
     <ChangeDialog
       title={t('backups.nowTitle', { name: path.name })}
       submitLabel={t('backups.now')}
-      incomplete={missing || incomplete}
+      incomplete={toBucket && (missing || incomplete)}
       request={(options) => createBackup({ path, body, ...options })}
       onClose={onClose}
     >
       {(errors) => (
         <>
-          {field}
-          {offered.length > 1 && (
+          {detail.capabilities?.includes('snapshots') && (
+            <ChoiceField
+              name="snapshot"
+              label={t('column.content')}
+              value={kind}
+              onChange={setKind}
+              choices={(['bucket', 'snapshot'] as const).map((value) => ({
+                value,
+                label: t(`backups.kind.${value}`),
+                description: t(`backups.kind.${value}Help`),
+              }))}
+              tiles
+            />
+          )}
+          {toBucket && field}
+          {toBucket && offered.length > 1 && (
             <SelectField
               name="action"
               label={t('backups.method')}
@@ -61,7 +78,7 @@ export function BackupDialog({ actions, schedules, onClose }: Props) {
               }}
             />
           )}
-          {propertiesOf(schema).length > 0 && (
+          {toBucket && propertiesOf(schema).length > 0 && (
             <SchemaForm
               key={action?.name}
               schema={schema}

@@ -12,7 +12,7 @@ import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { useAccidentChoice } from './useAccidentChoice';
 import { usePointInTime } from './usePointInTime';
-import { lastRestorable, latestStateAfter } from '../../shared/namesakes';
+import { canContinue, lastRestorable, latestStateAfter } from '../../shared/namesakes';
 
 type Target = 'latest' | 'backup' | 'time' | 'accident';
 
@@ -32,8 +32,12 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   const format = useFormat();
   const restorable = list.items.filter((one) => one.restorable);
   const backups = !backup || restorable.some(({ name }) => name === backup.name) ? restorable : [...restorable, backup];
-  const [target, setTarget] = useState<Target>(backup ? 'backup' : accident ? 'accident' : 'latest');
-  const targets: Target[] = list.pointInTime ? ['latest', 'backup', 'time'] : ['latest', 'backup'];
+  const hasOnlySnapshots = !list.nextCursor && !backups.some(canContinue);
+  const [target, setTarget] = useState<Target>(
+    backup || hasOnlySnapshots ? 'backup' : accident ? 'accident' : 'latest',
+  );
+  const targets: Target[] = hasOnlySnapshots ? ['backup'] : ['latest', 'backup'];
+  if (list.pointInTime) targets.push('time');
   const before = useAccidentChoice(accidents, accident);
   if (before.accident) targets.push('accident');
   const time = usePointInTime(list);
@@ -49,7 +53,8 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   const units = parseNumber(values.units);
   const unitsError =
     units === '' || Number.isInteger(units) ? undefined : t('form.rule.integer', { value: values.units });
-  const isEarlier = target === 'backup' && backups.some((one) => one.name === values.backup && one.earlierDatabase);
+  const isEarlier =
+    target === 'backup' && backups.some((one) => one.name === values.backup && one.earlierDatabase && canContinue(one));
   // The name alone could also mean an earlier database, so this one is named by its newest backup.
   const ownNewest =
     target === 'latest' && list.items.some((one) => one.earlierDatabase)
@@ -97,9 +102,16 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
         <SelectField
           {...bind('backup')}
           label={t('restore.backupField')}
-          options={backups.map(({ name, ended, created, earlierDatabase }) => ({
+          options={backups.map(({ name, ended, created, content, earlierDatabase }) => ({
             value: name,
-            label: `${format.time(ended ?? created)} · ${name}${earlierDatabase ? ` · ${t('backups.earlierDatabase')}` : ''}`,
+            label: [
+              format.time(ended ?? created),
+              name,
+              content === 'snapshot' && t('backups.content.snapshot'),
+              earlierDatabase && t('backups.earlierDatabase'),
+            ]
+              .filter(Boolean)
+              .join(' · '),
           }))}
         />
       )}

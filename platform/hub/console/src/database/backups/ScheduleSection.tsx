@@ -39,7 +39,7 @@ export function ScheduleSection({
   actions: EngineAction[];
 }) {
   const { t } = useTranslation('database');
-  const { path } = useDatabase();
+  const { path, detail } = useDatabase();
   const denial = useDenial('own');
   const [dialog, setDialog] = useState<'set' | 'remove'>();
   const close = () => setDialog(undefined);
@@ -65,8 +65,8 @@ export function ScheduleSection({
       <QueryState
         query={query}
         empty={
-          policy ? (
-            <p className="upm-subtle">{t('schedule.pending')}</p>
+          policy || detail.row.cloned ? (
+            <p className="upm-subtle">{t(policy ? 'schedule.pending' : 'clones.noBackups')}</p>
           ) : (
             <Alert variant="warning" isInline component="p" title={t('schedule.none')} />
           )

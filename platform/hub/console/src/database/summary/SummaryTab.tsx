@@ -117,7 +117,7 @@ function Details() {
   const { row } = detail;
   const engine = useOwnEngine().data;
   const safeguards = useSafeguardFacts();
-  const hasBackups = engine?.actions.some((action) => action.purpose === 'backup');
+  const hasBackups = (!row.cloned || row.lastBackup) && engine?.actions.some((action) => action.purpose === 'backup');
   const backupsLink = (
     <Link to={databasePath(path, 'backups')}>
       {row.lastBackup ? <Time value={row.lastBackup} /> : t('backups.noneYet')}
@@ -134,7 +134,7 @@ function Details() {
               : engine?.modes.find((mode) => mode.name === row.mode)?.description || row.mode,
           ],
           [t('summary.memory'), row.memory],
-          [t('backups.last'), hasBackups && backupsLink],
+          [t('backups.last'), Boolean(hasBackups) && backupsLink],
           ...safeguards,
           [t('summary.plugin'), engine && `${engine.plugin.id} ${engine.plugin.version}`],
           [t('summary.cluster'), path.cluster],
