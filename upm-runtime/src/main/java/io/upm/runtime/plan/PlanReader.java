@@ -1,4 +1,5 @@
 package io.upm.runtime.plan;
+import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -141,7 +142,7 @@ public final class PlanReader {
                 .toList(),
             AddOnDecision.View.NONE,
             referenced,
-            new ObservedSet.Topology(topology(snapshot, name), false),
+            topology(snapshot, name, desired.getSpec().units()),
             List.of(),
             Instant.now(),
             defaults);
@@ -159,14 +160,14 @@ public final class PlanReader {
         : List.of();
   }
 
-  private static Optional<TopologyState> topology(Snapshot snapshot, String set) {
-    return snapshot.topologies().stream()
-        .filter(object -> object.getMetadata().getName().equals(set))
-        .map(PlanReader::state)
-        .findFirst();
-  }
+  /** Only the runtime knows the plugin's choice of a successor, so a scale-in assumes the first ready unit that remains. */
+private static ObservedSet.Topology topology(Snapshot snapshot, String set, int units) {
+Optional<GenericKubernetesResource> object = snapshot.topologies().stream().filter(one -> one.getMetadata().getName().equals(set)).findFirst();
+List<String> remaining = IntStream.range(0, units).mapToObj(ordinal -> Names.unit(set, ordinal)).toList();
+Optional<String> successor = object.filter(one -> !remaining.contains(state(one).source())).flatMap(one -> remaining.stream().filter(unit -> Boolean.TRUE.equals(Fields.at(one, "status", "topology", unit, "ready"))).findFirst());
+return new ObservedSet.Topology(object.map(PlanReader::state), successor, /* warmingUp= */ false);}
 
-  private static TopologyState state(GenericKubernetesResource object) {
+private static TopologyState state(GenericKubernetesResource object) {
     return new TopologyState(
         Boolean.TRUE.equals(Fields.at(object, "status", "ready")),
         Fields.text(Fields.at(object, "status", "message")),

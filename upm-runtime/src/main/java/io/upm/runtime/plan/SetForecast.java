@@ -124,7 +124,9 @@ public final class SetForecast {
     if (!outcome.refusal().isEmpty()) {
       notes.add(outcome.refusal());
     }
-    notes.addAll(UpgradeForecast.steps(input.view()));
+    if (outcome.removed().contains(source())) {
+notes.add("%s is the primary, so a remaining unit takes over before it is removed".formatted(source()));}
+notes.addAll(UpgradeForecast.steps(input.view()));
     List<String> replaced =
         units().stream().filter(unit -> unit.fate() == Fate.REPLACED).map(UnitPlan::name).toList();
     input
@@ -286,7 +288,7 @@ public final class SetForecast {
     return switch (fate) {
       case HELD_BACK ->
           outcome.left().contains(name)
-              ? "waiting until these are ready: " + outcome.waitingFor()
+              ? "waiting for " + outcome.waitingFor()
               : blockingReason(unit);
       case REPLACED -> source ? "it is the primary, so it goes last" : "";
       case MADE -> before.containsKey(name) ? "the unit has no Pod" : "";

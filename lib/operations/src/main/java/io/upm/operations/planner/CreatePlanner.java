@@ -167,7 +167,7 @@ public final class CreatePlanner {
       List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
       existingData(set.path("spec"), kept).ifPresent(plan::warn);
       kept.forEach(pvc ->
-          impossibleGrowth(cluster, pvc, set.at("/spec/storageSize").asText())
+          new StorageClasses(cluster).impossibleGrowth(pvc, set.at("/spec/storageSize").asText()).map(cause -> "%s The set would run, and report that as a problem. Choose the size %s.".formatted(cause, StorageClasses.sizeOf(pvc)))
               .ifPresent(plan::warn));
       var declared = LeftoverDeclarations.find(cluster, name);
       if (!declared.objects().isEmpty()) {
@@ -186,20 +186,13 @@ public final class CreatePlanner {
     // It is no error, because PersistentVolumes that were created by hand may name any class.
     Optional.ofNullable(set.at("/spec/storageClassName").textValue())
         .filter(wanted ->
-            NamespaceReader.ifReadable(() -> findStorageClass(cluster, wanted).isEmpty())
+            NamespaceReader.ifReadable(() -> new StorageClasses(cluster).find(wanted).isEmpty())
                 .orElse(false))
         .map(
             "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."
                 ::formatted)
         .ifPresent(plan::warn);
     return plan;
-  }
-
-  private static Optional<StorageClass> findStorageClass(
-      NamespaceReader cluster, @Nullable String name) {
-    return cluster.client().resources(StorageClass.class).list().getItems().stream()
-        .filter(one -> one.getMetadata().getName().equals(name))
-        .findFirst();
   }
 
   /**
@@ -238,23 +231,6 @@ public final class CreatePlanner {
                 .anyMatch(ordinal ->
                     pvc.getMetadata().getName().startsWith(Names.unit(set, ordinal) + "-")))
         .toList();
-  }
-
-  /** Warns if a kept PVC is smaller than the set's size, and can't grow. */
-  private static Optional<String> impossibleGrowth(
-      NamespaceReader cluster, PersistentVolumeClaim pvc, String desired) {
-    String size = String.valueOf(pvc.getSpec().getResources().getRequests().get("storage"));
-    String className = pvc.getSpec().getStorageClassName();
-    return TypedSize.parse(desired)
-        .flatMap(wanted ->
-            TypedSize.parse(size).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
-        .filter(_ -> !pvc.isMarkedForDeletion())
-        .flatMap(_ -> NamespaceReader.ifReadable(() -> findStorageClass(cluster, className)))
-        .flatMap(found -> found)
-        .filter(storage -> !Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
-        .map(_ ->
-            "The PVC %s can't grow to %s, because StorageClass %s doesn't allow expansion. The set would run, and report that as a problem. Choose the size %s."
-                .formatted(pvc.getMetadata().getName(), desired, className, size));
   }
 
   /** Warns of the data in those PVCs, and refuses that of another engine. */

@@ -92,10 +92,7 @@ public final class RunCommand extends BaseCommand {
       String unit = planned.getSpec().targetUnit();
       var engine = plugins.describe(client, planned.getSpec().type(), /* pluginVersion= */ "");
       Optional<EngineSpec.Action> known = engine.flatMap(found -> findAction(found.spec()));
-      // Without the plugin, any action may lose data.
-      boolean destructive =
-          engine.isEmpty() || known.filter(EngineSpec.Action::destructive).isPresent();
-      OperationPlan plan = LifecyclePlanner.runAction(target, planned, destructive);
+      OperationPlan plan = LifecyclePlanner.runAction(target, planned, engine.map(found -> found.spec()));
       if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();

@@ -53,14 +53,14 @@ public final class ChangeExecutor {
     }
     ChangePreview preview = check(change);
     if (call.query("reviewed")
-        .filter(review -> !review.equals(reviewOf(call, preview)))
+        .filter(review -> !review.equals(reviewOf(call, change, preview)))
         .isPresent()) {
       audit.refuse(
           change.cluster().caller(),
           intent(change, preview.diff()),
           new ApiProblem(
               ApiProblem.Reason.STALE,
-              "%s, or an object of it, was deleted or recreated since the review, so nothing was changed. Review the change again."
+              "%s, or an object of it, was changed, deleted or recreated since the review, so nothing was changed. Review the change again."
                   .formatted(change.object())));
     }
     requireAllowed(change, preview, call.query("confirm"));
@@ -94,8 +94,12 @@ public final class ChangeExecutor {
         .collect(Collectors.joining("\n"));
   }
 
-  private static String reviewOf(ApiCall call, ChangePreview preview) {
-    return ObjectVersion.digest(preview.uids(call.pathParameters()).toString());
+  /**
+   * The summary has what the hub has chosen, such as the next primary. That of a creation is left out, because it may have a generated name.
+   */
+private static String reviewOf(ApiCall call, PlannedChange change, ChangePreview preview) {
+boolean creates = change.writes().stream().anyMatch(write -> write.verb() == ClusterWrite.Verb.CREATE);
+return ObjectVersion.digest(preview.uids(call.pathParameters()) + (creates ? "" : change.summary()));
   }
 
   /** Returns what a change would do, and which approvals it would need. */
@@ -107,7 +111,7 @@ public final class ChangeExecutor {
             change,
             preview,
             preview.forecast(),
-            new ChangeReport.Receipt(reviewOf(call, preview), null, null));
+            new ChangeReport.Receipt(reviewOf(call, change, preview), null, null));
     if (preview.managedBy().isPresent()) {
       return ApiReply.ok(report);
     }

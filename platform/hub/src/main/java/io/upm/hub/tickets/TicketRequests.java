@@ -161,10 +161,10 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
           "notBefore", "An emergency change runs at once. Omit notBefore or emergency.");
     }
     List<ChangeFacts> changes = ChangeFacts.of(plan);
-    String title = ShortText.oneLine(ShortText.masked(details.title().orElse(plan.summary())));
+    
     return Ticket.draft(
         new Ticket.Request(
-            ShortText.cut(title, MAX_TITLE_LENGTH),
+            titleOf(details.title().orElse(plan.summary())),
             request.workflow(),
             Ticket.User.of(access.accountOf(request.requester())),
             ShortText.masked(details.reason()),
@@ -174,7 +174,10 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
         new Ticket.Scope(plan.digest(), 0, changes, access.requirementsOf(changes, now)));
   }
 
-  private long start(RunRequest request, Details details, Optional<String> confirmed) {
+  static String titleOf(String text) {
+return ShortText.cut(ShortText.oneLine(ShortText.masked(text)), MAX_TITLE_LENGTH);}
+
+private long start(RunRequest request, Details details, Optional<String> confirmed) {
     if (details.emergency() && details.reason().isEmpty()) {
       throw ApiProblem.invalid(
           "reason", "An emergency change needs a reason, which its reviewer will read.");

@@ -76,9 +76,12 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
                     Requirement.union(before.requirements(), matching)),
                 now);
     if (!samePlan) {
-      String previous = TicketTable.planOf(transaction, number).plan().text();
+      RunPlan previous = TicketTable.planOf(transaction, number).plan();
+// A title that the requester has written stays.
+if (ticket.request().title().equals(TicketRequests.titleOf(previous.summary()))) {
+ticket = ticket.withTitle(TicketRequests.titleOf(plan.summary()));}
       TicketTable.replacePlan(
-          transaction, ticket, new TicketTable.StoredPlan(plan, diff(previous, plan.text())));
+          transaction, ticket, new TicketTable.StoredPlan(plan, diff(previous.text(), plan.text())));
     }
     String text =
         samePlan

@@ -66,13 +66,12 @@ public final class FailoverRecordBuilder {
   }
 
   /**
-   * Whether the next memory starts a change of primary, which is a new intent at a higher epoch. An
-   * existing intent may raise the epoch again, and that starts no new change.
+   * Whether the next memory starts a change of primary, which is a new intent at a higher epoch. An existing intent may raise the epoch again, and that starts no new change. A failover that needs no fencing has no intent.
    */
   static boolean startsPrimaryChange(Memory before, Memory next) {
     return before.source().isPresent()
         && next.epoch() > before.epoch()
-        && next.intent().filter(intent -> !isSameIntent(before, intent)).isPresent();
+        && next.intent().map(intent -> !isSameIntent(before, intent)).orElse(before.intent().isEmpty() && next.source().isPresent() && !next.source().equals(before.source()));
   }
 
   private static boolean isSameIntent(Memory before, Intent next) {
@@ -91,21 +90,23 @@ public final class FailoverRecordBuilder {
   static FailoverRecordBuilder begin(
       FailoverObservation observed, Remember remembered, Optional<Instant> lastSeen, Instant now) {
     Memory next = remembered.memory();
-    Intent intent = next.intent().orElseThrow();
+    
     var builder =
         new FailoverRecordBuilder(
             new Start(
                 observed.kind(),
                 observed.owner().getMetadata().getName(),
                 next.epoch(),
-                intent.kind(),
-                remembered.reason(),
+                kindOf(next), remembered.reason(),
                 observed.memory().source().orElseThrow(),
                 lastSeen,
                 now,
                 observedNodes(observed)));
-    builder.copyFromIntent(intent);
-    return builder;
+    next.intent().ifPresent(builder::copyFromIntent);
+return builder;}
+
+private static String kindOf(Memory next) {
+return next.intent().map(Intent::kind).orElse("failover");
   }
 
   /** Continues a record that a previous runtime process started. */
@@ -186,10 +187,10 @@ public final class FailoverRecordBuilder {
   }
 
   /** Abandons the record, because another intent started before this one finished. */
-  void replacedBy(Intent next, Instant now) {
+  void replacedBy(Memory next, Instant now) {
     ended = now;
     result = Result.ABANDONED;
-    message = "superseded by %s at epoch %d".formatted(next.kind(), next.epoch());
+    message = "superseded by %s at epoch %d".formatted(kindOf(next), next.epoch());
   }
 
   FailoverRecordSpec spec() {

@@ -68,7 +68,7 @@ public final class FailoverRecorder {
     FailoverRecordBuilder builder = current;
     if (FailoverRecordBuilder.startsPrimaryChange(before.memory(), next)) {
       if (builder != null) {
-        builder.replacedBy(next.intent().orElseThrow(), clock.instant());
+        builder.replacedBy(next, clock.instant());
         write(before, builder);
       }
       builder = FailoverRecordBuilder.begin(before, remembered, primaryLastSeen, clock.instant());

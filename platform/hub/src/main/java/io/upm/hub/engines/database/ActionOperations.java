@@ -66,10 +66,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
               "store",
               stores,
               "A backup store, which provides the endpoint, the region and the keys.")
-          .withDefault(
-              Optional.ofNullable(set.spec().backup())
-                  .map(SetBackupSpec::store)
-                  .filter(stores::contains));
+          .withDefault(ownStore());
     }
     if (action.engineState().equals("stopped")) {
       form.flag(
@@ -89,7 +86,10 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
         fields -> plan(action, fields));
   }
 
-  private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
+  private Optional<String> ownStore() {
+return Optional.ofNullable(set.spec().backup()).map(SetBackupSpec::store).filter(stores::contains);}
+
+private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
     Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
     Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
     Unit unit = target.preferredUnit();
@@ -101,7 +101,8 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
             fields.text("secret"),
             fields.flag("stopEngine").orElse(false));
     GrpcCall call = ActionCall.of(unit, request);
-    Optional<String> store = fields.choice("store", stores);
+    boolean needsStore = action.schema().path("properties").has("endpoint") && request.secret().isEmpty() && !request.parameters().has("endpoint");
+Optional<String> store = fields.choice("store", stores).or(() -> ownStore().filter(_ -> needsStore));
     call.setSpec(call.getSpec().withStore(store.orElse(null)));
     ShellCommand command = ShellCommand.upm("run", unitName, action.name());
     request
@@ -124,7 +125,7 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
               .formatted(unitName));
     }
     return change
-        .following(LifecyclePlanner.runAction(target, call, action.destructive()))
+        .following(LifecyclePlanner.runAction(target, call, set.engine()))
         .takingTime()
         .blame("spec.parameters", "parameters.parameters")
         .blame("spec.parameters.", "parameters.parameters.")
