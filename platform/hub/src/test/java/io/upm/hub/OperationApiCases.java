@@ -1,11 +1,11 @@
 package io.upm.hub;
-import static io.upm.hub.OnRecordedHub.assertHas;
-import static io.upm.hub.OnRecordedHub.assertProblem;
 
 import static io.upm.hub.ApiProbe.ANALYTICS;
 import static io.upm.hub.ApiProbe.ORDERS;
 import static io.upm.hub.ApiProbe.RUNNING_CALL;
 import static io.upm.hub.ApiProbe.SHOP;
+import static io.upm.hub.OnRecordedHub.assertHas;
+import static io.upm.hub.OnRecordedHub.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -299,42 +299,75 @@ abstract class OperationApiCases extends OnRecordedHub {
   }
 
   @Test
-void aReviewOfTheBestReplicaDoesNotSwitchToAnother() {
-String request = json("{'operation':'switchover'}");
-JsonNode review = owner.post(ORDERS + "/operations?dryRun=true", request).ok();
-String chosen = review.path("summary").asText().replaceAll(".* to (.*)\\.", "$1");
-patch("shop/postgresreplications/orders/status", "{'status':{'topology':{'%s':{'ready':false}}}}".formatted(chosen));
-eventually(() -> assertThat(owner.post(ORDERS + "/operations?dryRun=true", request).ok().path("summary")).isNotEqualTo(review.path("summary")));
+  void aReviewOfTheBestReplicaDoesNotSwitchToAnother() {
+    String request = json("{'operation':'switchover'}");
+    JsonNode review = owner.post(ORDERS + "/operations?dryRun=true", request).ok();
+    String chosen = review.path("summary").asText().replaceAll(".* to (.*)\\.", "$1");
+    patch(
+        "shop/postgresreplications/orders/status",
+        "{'status':{'topology':{'%s':{'ready':false}}}}".formatted(chosen));
+    eventually(() ->
+        assertThat(owner.post(ORDERS + "/operations?dryRun=true", request).ok().path("summary"))
+            .isNotEqualTo(review.path("summary")));
 
-owner.post(ORDERS + "/operations?reviewed=" + review.path("review").asText(), request).problem(Reason.STALE);}
+    owner
+        .post(ORDERS + "/operations?reviewed=" + review.path("review").asText(), request)
+        .problem(Reason.STALE);
+  }
 
-@Test
-void aRestoreInPlaceDoesNotStopThePrimaryOfReplicas() {
-assertProblem(start("action:restore", "{'stopEngine':true,'parameters':{'source':'s3://backups/shop/orders/1/'}}"), Reason.CONFLICT, "3 units that replicate");}
+  @Test
+  void aRestoreInPlaceDoesNotStopThePrimaryOfReplicas() {
+    assertProblem(
+        start(
+            "action:restore",
+            "{'stopEngine':true,'parameters':{'source':'s3://backups/shop/orders/1/'}}"),
+        Reason.CONFLICT,
+        "3 units that replicate");
+  }
 
-@Test
-void anActionUsesTheStoreThatItsFormShowsAsTheDefault() {
-JsonNode change = start("action:verify", "{'parameters':{'source':'s3://backups/shop/orders/a/'}}").ok();
+  @Test
+  void anActionUsesTheStoreThatItsFormShowsAsTheDefault() {
+    JsonNode change =
+        start("action:verify", "{'parameters':{'source':'s3://backups/shop/orders/a/'}}").ok();
 
-assertThat(stored("shop/grpccalls/" + change.at("/created/name").asText()).at("/spec/store").asText()).isNotEmpty().isEqualTo(stored("shop/unitsets/orders").at("/spec/backup/store").asText());}
+    assertThat(
+            stored("shop/grpccalls/" + change.at("/created/name").asText())
+                .at("/spec/store")
+                .asText())
+        .isNotEmpty()
+        .isEqualTo(stored("shop/unitsets/orders").at("/spec/backup/store").asText());
+  }
 
-@Test
-void volumesThatCannotGrowAreNotResized() {
-String path = "/apis/storage.k8s.io/v1/storageclasses/growing";
-server.apply(path, "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: growing}, provisioner: example.com/none}");
-try {
-assertProblem(start("resize", "{'storageSize':'50Gi'}"), Reason.CONFLICT, "can't grow to 50Gi");
-start("resize", "{'memory':'2Gi'}").ok();
-} finally {
-server.delete(path);}}
+  @Test
+  void volumesThatCannotGrowAreNotResized() {
+    String path = "/apis/storage.k8s.io/v1/storageclasses/growing";
+    server.apply(
+        path,
+        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: growing}, provisioner: example.com/none}");
+    try {
+      assertProblem(
+          start("resize", "{'storageSize':'50Gi'}"), Reason.CONFLICT, "can't grow to 50Gi");
+      start("resize", "{'memory':'2Gi'}").ok();
+    } finally {
+      server.delete(path);
+    }
+  }
 
-@Test
-void aRestartSaysThatItIgnoresTheMaintenanceWindow() {
-patch("shop/unitsets/orders", "{'spec':{'maintenanceWindow':{'schedule':'0 2 * * SUN','duration':'2h'}}}");
+  @Test
+  void aRestartSaysThatItIgnoresTheMaintenanceWindow() {
+    patch(
+        "shop/unitsets/orders",
+        "{'spec':{'maintenanceWindow':{'schedule':'0 2 * * SUN','duration':'2h'}}}");
 
-eventually(() -> assertThat(owner.post(ORDERS + "/operations?dryRun=true", json("{'operation':'restart'}")).text()).contains("doesn't wait for the maintenance window"));}
+    eventually(() ->
+        assertThat(
+                owner
+                    .post(ORDERS + "/operations?dryRun=true", json("{'operation':'restart'}"))
+                    .text())
+            .contains("doesn't wait for the maintenance window"));
+  }
 
-private Answer start(String operation, String parameters) {
+  private Answer start(String operation, String parameters) {
     return owner.post(
         ORDERS + "/operations", Map.of("operation", operation, "parameters", tree(parameters)));
   }

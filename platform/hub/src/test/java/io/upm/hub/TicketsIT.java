@@ -1,7 +1,7 @@
 package io.upm.hub;
+
 import static io.upm.hub.OnRecordedHub.assertHas;
 import static io.upm.hub.OnRecordedHub.assertProblem;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -255,8 +255,8 @@ class TicketsIT extends WithTickets {
     eventually(
         () -> assertThat(ticket(number).path("planDiff").asText()).contains("- ", "+ ", "4"));
     awaitState(number, "awaitingApproval");
-assertThat(ticket(number).path("title").asText()).contains("from 4 to 5 units");
-assertThat(units()).isEqualTo(4);
+    assertThat(ticket(number).path("title").asText()).contains("from 4 to 5 units");
+    assertThat(units()).isEqualTo(4);
     assertProblem(
         dana.post(
             "/tickets/%d/decisions".formatted(number),

@@ -12,6 +12,7 @@ import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.action.ProvisionDescriptor;
 import io.upm.spi.capability.Capability;
 import io.upm.spi.capability.Capability.Kind;
+import io.upm.spi.capability.SnapshotCapability;
 import io.upm.spi.instance.EngineLifecycle;
 import io.upm.testkit.crd.RecordSchema;
 import java.util.HashSet;
@@ -140,7 +141,9 @@ public interface ActionContract extends PluginUnderTest {
         new PluginCapabilities(plugin(), Samples.agentContext()).actions();
     Set<String> backupActions = new HashSet<>();
     actions.stream()
-        .filter(action -> action.backup().isPresent())
+        .filter(action ->
+            action.backup().isPresent()
+                || action.descriptor().name().equals(SnapshotCapability.TAKE_ACTION))
         .forEach(action -> backupActions.add(action.descriptor().name()));
     for (AgentAction<?> action : actions) {
       ActionDescriptor<?> descriptor = action.descriptor();

@@ -65,6 +65,14 @@ record DecideCloneSource(
     if (obstacle.isPresent()) {
       return run.fail(obstacle.get());
     }
+    // Another database may have taken the name of a masked source.
+    if (run.data().filter(CopiedData::masked).isPresent()
+        && spec().mask() == null
+        && !source.isMasked()) {
+      return run.fail(
+          "This clone has masked data, and %s no longer has. Create another clone."
+              .formatted(source.name()));
+    }
     Optional<String> noSnapshots = whyNoSnapshots();
     if (noSnapshots.isPresent()
         && (spec().via() == Method.SNAPSHOT || run.resource().crossesNamespaces())) {

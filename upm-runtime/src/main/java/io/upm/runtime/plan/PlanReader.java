@@ -1,5 +1,4 @@
 package io.upm.runtime.plan;
-import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
@@ -43,6 +42,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Reads the cluster state that is needed to plan a change to a UnitSet. */
 public final class PlanReader {
@@ -160,14 +160,30 @@ public final class PlanReader {
         : List.of();
   }
 
-  /** Only the runtime knows the plugin's choice of a successor, so a scale-in assumes the first ready unit that remains. */
-private static ObservedSet.Topology topology(Snapshot snapshot, String set, int units) {
-Optional<GenericKubernetesResource> object = snapshot.topologies().stream().filter(one -> one.getMetadata().getName().equals(set)).findFirst();
-List<String> remaining = IntStream.range(0, units).mapToObj(ordinal -> Names.unit(set, ordinal)).toList();
-Optional<String> successor = object.filter(one -> !remaining.contains(state(one).source())).flatMap(one -> remaining.stream().filter(unit -> Boolean.TRUE.equals(Fields.at(one, "status", "topology", unit, "ready"))).findFirst());
-return new ObservedSet.Topology(object.map(PlanReader::state), successor, /* warmingUp= */ false);}
+  /**
+   * Only the runtime knows the plugin's choice of a successor, so a scale-in assumes the first
+   * ready unit that remains.
+   */
+  private static ObservedSet.Topology topology(Snapshot snapshot, String set, int units) {
+    Optional<GenericKubernetesResource> object =
+        snapshot.topologies().stream()
+            .filter(one -> one.getMetadata().getName().equals(set))
+            .findFirst();
+    List<String> remaining =
+        IntStream.range(0, units).mapToObj(ordinal -> Names.unit(set, ordinal)).toList();
+    Optional<String> successor =
+        object
+            .filter(one -> !remaining.contains(state(one).source()))
+            .flatMap(one ->
+                remaining.stream()
+                    .filter(unit ->
+                        Boolean.TRUE.equals(Fields.at(one, "status", "topology", unit, "ready")))
+                    .findFirst());
+    return new ObservedSet.Topology(
+        object.map(PlanReader::state), successor, /* warmingUp= */ false);
+  }
 
-private static TopologyState state(GenericKubernetesResource object) {
+  private static TopologyState state(GenericKubernetesResource object) {
     return new TopologyState(
         Boolean.TRUE.equals(Fields.at(object, "status", "ready")),
         Fields.text(Fields.at(object, "status", "message")),

@@ -125,8 +125,11 @@ public final class SetForecast {
       notes.add(outcome.refusal());
     }
     if (outcome.removed().contains(source())) {
-notes.add("%s is the primary, so a remaining unit takes over before it is removed".formatted(source()));}
-notes.addAll(UpgradeForecast.steps(input.view()));
+      notes.add(
+          "%s is the primary, so a remaining unit takes over before it is removed"
+              .formatted(source()));
+    }
+    notes.addAll(UpgradeForecast.steps(input.view()));
     List<String> replaced =
         units().stream().filter(unit -> unit.fate() == Fate.REPLACED).map(UnitPlan::name).toList();
     input

@@ -141,7 +141,13 @@ public abstract class CloneScenario {
   void cloneStaysClosedIfItsAgentIsKilledInTheMasking(@TempDir Path directory) throws Exception {
     try (var set = new ClonedSet("acceptance-mask-kill", engine, 1, "btrfs", directory)) {
       String pause = set.source.isMysql ? "DO SLEEP(8);\n" : "SELECT pg_sleep(8);\n";
-      set.upm("clone", "orders", "dev", "--no-wait", "--mask", set.script(pause + ClonedSet.MASK))
+      set.upm(
+              "clone",
+              "orders",
+              "dev",
+              "--wait=false",
+              "--mask",
+              set.script(pause + ClonedSet.MASK))
           .expect(0);
       set.cluster.await(
           "the script runs",

@@ -12,12 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Volume snapshots as backups of a SQL engine. */
 public abstract class SnapshotScenario {
-  private static final String FROM_SNAPSHOT = "restored from the volume's snapshot";
 
   private final String engine;
+  private final String fromSnapshot;
 
   protected SnapshotScenario(String engine) {
     this.engine = engine;
+    fromSnapshot =
+        engine.equals("mysql")
+            ? "started from the snapshot"
+            : "restored from the volume's snapshot";
   }
 
   @Test
@@ -32,7 +36,7 @@ public abstract class SnapshotScenario {
 
       set.upm("restore", "then", "--from", "orders", "--until", between.toString()).expect(0);
       assertThat(set.sql("then", "SELECT count(*) FROM customers")).containsExactly("700");
-      assertThat(restoreLog(set, "then")).contains(FROM_SNAPSHOT);
+      assertThat(restoreLog(set, "then")).contains(fromSnapshot);
       set.upm("delete", "then", "--yes").expect(0);
 
       set.upm("restore", "alone", "--backup", "noon").expect(0);
@@ -73,7 +77,7 @@ public abstract class SnapshotScenario {
           manifest.replace("  restoreFrom:\n", "  restoreFrom:\n    snapshot: noon\n"));
       set.cluster.awaitReady("then", 1);
       assertThat(set.sql("then", "SELECT count(*) FROM customers")).containsExactly("800");
-      assertThat(restoreLog(set, "then")).contains("snapshot").doesNotContain(FROM_SNAPSHOT);
+      assertThat(restoreLog(set, "then")).contains("snapshot").doesNotContain(fromSnapshot);
       set.upm("delete", "then", "--yes").expect(0);
 
       set.source.site.tool.runKubectl("delete", "volumesnapshot", "noon").expect(0);

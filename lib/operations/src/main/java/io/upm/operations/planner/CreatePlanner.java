@@ -6,21 +6,18 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Database;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.operations.ViewException;
-import io.upm.records.size.TypedSize;
 import io.upm.spi.engine.SetGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Plans a new UnitSet and its first database. Omitted choices stay out of the manifests. */
 public final class CreatePlanner {
@@ -167,7 +164,11 @@ public final class CreatePlanner {
       List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
       existingData(set.path("spec"), kept).ifPresent(plan::warn);
       kept.forEach(pvc ->
-          new StorageClasses(cluster).impossibleGrowth(pvc, set.at("/spec/storageSize").asText()).map(cause -> "%s The set would run, and report that as a problem. Choose the size %s.".formatted(cause, StorageClasses.sizeOf(pvc)))
+          new StorageClasses(cluster)
+              .impossibleGrowth(pvc, set.at("/spec/storageSize").asText())
+              .map(cause ->
+                  "%s The set would run, and report that as a problem. Choose the size %s."
+                      .formatted(cause, StorageClasses.sizeOf(pvc)))
               .ifPresent(plan::warn));
       var declared = LeftoverDeclarations.find(cluster, name);
       if (!declared.objects().isEmpty()) {

@@ -1,6 +1,6 @@
 package io.upm.operations.planner;
-import io.upm.api.EngineSpec;
 
+import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
@@ -41,9 +41,11 @@ public final class LifecyclePlanner {
     } else {
       target.blockedCommits().warning(restart.units(), target.source()).ifPresent(plan::warn);
     }
-    plan.warnIf(target.set().map(set -> set.effectiveSpec().maintenanceWindow()).isPresent(), "A restart doesn't wait for the maintenance window.");
-if (target.whole()) {
-return plan.write(ObjectWrite.merge(target.set().orElseThrow(), Patches.setRestart(now)));
+    plan.warnIf(
+        target.set().map(set -> set.effectiveSpec().maintenanceWindow()).isPresent(),
+        "A restart doesn't wait for the maintenance window.");
+    if (target.whole()) {
+      return plan.write(ObjectWrite.merge(target.set().orElseThrow(), Patches.setRestart(now)));
     }
     Unit unit = target.replicasFirst().getFirst();
     if (!Restart.needsDeletion(target)) {
@@ -131,20 +133,42 @@ return plan.write(ObjectWrite.merge(target.set().orElseThrow(), Patches.setResta
   }
 
   /**
-   * Plans one of a plugin's actions. A restore that the plugin would refuse must not stop the primary first.
+   * Plans one of a plugin's actions. A restore that the plugin would refuse must not stop the
+   * primary first.
    *
    * @param engine empty without the plugin, in which case any action may lose data
    */
-public static OperationPlan runAction(Target target, GrpcCall call, Optional<EngineSpec> engine) {
-Optional<EngineSpec.Action> action = engine.stream().flatMap(one -> one.actions().stream()).filter(one -> one.name().equals(call.getSpec().action())).findFirst();
-boolean replicates = target.units().size() > 1 && target.set().map(set -> set.getSpec().topology()).isPresent() && engine.stream().flatMap(one -> one.topologies().stream()).anyMatch(EngineSpec.Topology::promotion);
-boolean stops = replicates && Boolean.TRUE.equals(call.getSpec().stopEngine());
-String unit = call.getSpec().targetUnit();
-return runAction(target, call, engine.isEmpty() || action.filter(EngineSpec.Action::destructive).isPresent())
-.refuseIf(stops && action.filter(one -> one.purpose().equals(EngineSpec.Action.RESTORE)).isPresent(), "%s has %d units that replicate, so it can't be restored in place. Scale it to 1, or restore into another set.".formatted(target.setName(), target.units().size()))
-.warnIf(stops && unit.equals(target.source()), "%s is the primary, so stopping it may cause a failover.".formatted(unit));}
+  public static OperationPlan runAction(Target target, GrpcCall call, Optional<EngineSpec> engine) {
+    Optional<EngineSpec.Action> action =
+        engine.stream()
+            .flatMap(one -> one.actions().stream())
+            .filter(one -> one.name().equals(call.getSpec().action()))
+            .findFirst();
+    boolean replicates =
+        target.units().size() > 1
+            && target.set().map(set -> set.getSpec().topology()).isPresent()
+            && engine.stream()
+                .flatMap(one -> one.topologies().stream())
+                .anyMatch(EngineSpec.Topology::promotion);
+    boolean stops = replicates && Boolean.TRUE.equals(call.getSpec().stopEngine());
+    String unit = call.getSpec().targetUnit();
+    return runAction(
+            target,
+            call,
+            engine.isEmpty() || action.filter(EngineSpec.Action::destructive).isPresent())
+        .refuseIf(
+            stops
+                && action
+                    .filter(one -> one.purpose().equals(EngineSpec.Action.RESTORE))
+                    .isPresent(),
+            "%s has %d units that replicate, so it can't be restored in place. Scale it to 1, or restore into another set."
+                .formatted(target.setName(), target.units().size()))
+        .warnIf(
+            stops && unit.equals(target.source()),
+            "%s is the primary, so stopping it may cause a failover.".formatted(unit));
+  }
 
-public static OperationPlan needingUnits(Target target) {
+  public static OperationPlan needingUnits(Target target) {
     return new OperationPlan().refuseIf(target.units().isEmpty(), "It has no units yet.");
   }
 

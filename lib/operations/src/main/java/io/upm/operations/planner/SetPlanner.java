@@ -44,8 +44,13 @@ public record SetPlanner(
     var plan = new OperationPlan().write(write);
     String path = database.isPresent() ? "/spec/proxy" : "/spec";
     JsonNode spec = write.after().at(path);
-    new StorageClasses(cluster).impossibleGrowth(name(), write.before().at(path), spec).ifPresent(cause -> plan.refuse(OperationPlan.Reason.STATE, cause + " To move the data to larger volumes, also choose another class."));
-boolean restartsForParameters =
+    new StorageClasses(cluster)
+        .impossibleGrowth(name(), write.before().at(path), spec)
+        .ifPresent(cause ->
+            plan.refuse(
+                OperationPlan.Reason.STATE,
+                cause + " To move the data to larger volumes, also choose another class."));
+    boolean restartsForParameters =
         UpdateStrategySpec.orDefault(set.effectiveSpec().updateStrategy()).restartsForParameters();
     Optional<String> restartParameters = restartParameters(patch.at(path + "/parameters"));
     restartParameters

@@ -1,14 +1,14 @@
 package io.upm.operations.planner;
-import com.fasterxml.jackson.databind.JsonNode;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.upm.api.Names;
-import java.util.TreeMap;
-import java.util.Map;
-import io.upm.records.size.TypedSize;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import io.upm.api.Names;
+import io.upm.records.size.TypedSize;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Checks a plan against the cluster's StorageClasses. */
 record StorageClasses(NamespaceReader cluster) {
@@ -22,12 +22,15 @@ record StorageClasses(NamespaceReader cluster) {
   Optional<String> impossibleGrowth(PersistentVolumeClaim pvc, String desired) {
     String className = pvc.getSpec().getStorageClassName();
     return TypedSize.parse(desired)
-        .flatMap(wanted -> TypedSize.parse(sizeOf(pvc)).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
+        .flatMap(wanted ->
+            TypedSize.parse(sizeOf(pvc)).filter(kept -> kept.bytes().compareTo(wanted.bytes()) < 0))
         .filter(_ -> !pvc.isMarkedForDeletion())
         .flatMap(_ -> NamespaceReader.ifReadable(() -> find(className)))
         .flatMap(found -> found)
         .filter(storage -> !Boolean.TRUE.equals(storage.getAllowVolumeExpansion()))
-        .map(_ -> "The PVC %s can't grow to %s, because StorageClass %s doesn't allow expansion.".formatted(pvc.getMetadata().getName(), desired, className));
+        .map(_ ->
+            "The PVC %s can't grow to %s, because StorageClass %s doesn't allow expansion."
+                .formatted(pvc.getMetadata().getName(), desired, className));
   }
 
   /** Says why a set's PVCs can't follow a change of its spec. A new class replaces them instead. */
@@ -38,19 +41,25 @@ record StorageClasses(NamespaceReader cluster) {
     Map<String, String> sizes = sizes(after);
     sizes.entrySet().removeAll(sizes(before).entrySet());
     return sizes.entrySet().stream()
-        .flatMap(size -> NamespaceReader.ifReadable(() -> cluster.find(PersistentVolumeClaim.class, Names.claim(Names.unit(set, 0), size.getKey())))
-            .flatMap(found -> found).flatMap(pvc -> impossibleGrowth(pvc, size.getValue())).stream())
+        .flatMap(size ->
+            NamespaceReader.ifReadable(() ->
+                cluster.find(
+                    PersistentVolumeClaim.class, Names.claim(Names.unit(set, 0), size.getKey())))
+                .flatMap(found -> found)
+                .flatMap(pvc -> impossibleGrowth(pvc, size.getValue()))
+                .stream())
         .findFirst();
   }
 
   private static Map<String, String> sizes(JsonNode spec) {
     var sizes = new TreeMap<String, String>();
     sizes.put("data", spec.path("storageSize").asText());
-    spec.path("storages").forEach(volume -> {
-      if (volume.has("size")) {
-        sizes.put(volume.path("name").asText(), volume.path("size").asText());
-      }
-    });
+    spec.path("storages")
+        .forEach(volume -> {
+          if (volume.has("size")) {
+            sizes.put(volume.path("name").asText(), volume.path("size").asText());
+          }
+        });
     return sizes;
   }
 

@@ -92,7 +92,8 @@ public final class RunCommand extends BaseCommand {
       String unit = planned.getSpec().targetUnit();
       var engine = plugins.describe(client, planned.getSpec().type(), /* pluginVersion= */ "");
       Optional<EngineSpec.Action> known = engine.flatMap(found -> findAction(found.spec()));
-      OperationPlan plan = LifecyclePlanner.runAction(target, planned, engine.map(found -> found.spec()));
+      OperationPlan plan =
+          LifecyclePlanner.runAction(target, planned, engine.map(found -> found.spec()));
       if (plan.dataLoss().isPresent()) {
         // A mistake in the parameters is reported before the question.
         client.resource(planned).dryRun().create();

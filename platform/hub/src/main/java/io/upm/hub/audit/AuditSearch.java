@@ -78,9 +78,12 @@ final class AuditSearch {
         .flatMap(word -> Stream.of(word.split("/", -1)))
         .filter(word -> !word.isEmpty())
         .forEach(word -> search.requireWord(word, SearchedTime.parse(word, () -> zone(call))));
-    if (time(call, "from").filter(from -> time(call, "until").filter(from::isAfter).isPresent()).isPresent()) {
-throw ApiProblem.invalid("until", "It is before the start of the period.");}
-time(call, "from")
+    if (time(call, "from")
+        .filter(from -> time(call, "until").filter(from::isAfter).isPresent())
+        .isPresent()) {
+      throw ApiProblem.invalid("until", "It is before the start of the period.");
+    }
+    time(call, "from")
         .ifPresent(from -> search.require("i.logged_at >= ?", List.of(from.toEpochMilli())));
     time(call, "until")
         .ifPresent(until -> search.require("i.logged_at < ?", List.of(until.toEpochMilli())));

@@ -95,11 +95,14 @@ public final class ChangeExecutor {
   }
 
   /**
-   * The summary has what the hub has chosen, such as the next primary. That of a creation is left out, because it may have a generated name.
+   * The summary has what the hub has chosen, such as the next primary. That of a creation is left
+   * out, because it may have a generated name.
    */
-private static String reviewOf(ApiCall call, PlannedChange change, ChangePreview preview) {
-boolean creates = change.writes().stream().anyMatch(write -> write.verb() == ClusterWrite.Verb.CREATE);
-return ObjectVersion.digest(preview.uids(call.pathParameters()) + (creates ? "" : change.summary()));
+  private static String reviewOf(ApiCall call, PlannedChange change, ChangePreview preview) {
+    boolean creates =
+        change.writes().stream().anyMatch(write -> write.verb() == ClusterWrite.Verb.CREATE);
+    return ObjectVersion.digest(
+        preview.uids(call.pathParameters()) + (creates ? "" : change.summary()));
   }
 
   /** Returns what a change would do, and which approvals it would need. */

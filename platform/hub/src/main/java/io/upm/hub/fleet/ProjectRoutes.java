@@ -124,10 +124,14 @@ public record ProjectRoutes(ClusterFleet fleet) {
             .editing(
                 EditedObject.ofLabels(project.orElseGet(Project::new), versionOf(name, before)));
     if (ProjectLabels.isProtected(after) && !ProjectLabels.isProtected(before)) {
-change.warn("Each change in %s then needs the approval of another owner. So does removing this protection.".formatted(name));}
-if (ProjectLabels.limitsEmergencies(after) && !ProjectLabels.limitsEmergencies(before)) {
-change.warn("No emergency change may then lose data, reduce recovery or widen access.");}
-String summary = summaryOf(name, before, after);
+      change.warn(
+          "Each change in %s then needs the approval of another owner. So does removing this protection."
+              .formatted(name));
+    }
+    if (ProjectLabels.limitsEmergencies(after) && !ProjectLabels.limitsEmergencies(before)) {
+      change.warn("No emergency change may then lose data, reduce recovery or widen access.");
+    }
+    String summary = summaryOf(name, before, after);
     if (project.isPresent()) {
       return change
           .describe(summary, ShellCommand.patch("project", name, patch))

@@ -162,10 +162,19 @@ record Ticket(long number, Request request, Scope scope, Decisions decisions, St
   }
 
   Ticket withTitle(String title) {
-var renamed = new Request(title, request.workflow(), request.requester(), request.reason(), request.emergency(), request.notBefore(), request.created());
-return new Ticket(number, renamed, scope, decisions, status);}
+    var renamed =
+        new Request(
+            title,
+            request.workflow(),
+            request.requester(),
+            request.reason(),
+            request.emergency(),
+            request.notBefore(),
+            request.created());
+    return new Ticket(number, renamed, scope, decisions, status);
+  }
 
-Ticket inState(RunState state, String message, Instant now) {
+  Ticket inState(RunState state, String message, Instant now) {
     Ticket changed = with(new Status(state, message, now, status.expires(), status.cancelledBy()));
     return state == RunState.RUNNING && status.state() != state
         ? changed.waitingFrom(now)

@@ -161,7 +161,7 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
           "notBefore", "An emergency change runs at once. Omit notBefore or emergency.");
     }
     List<ChangeFacts> changes = ChangeFacts.of(plan);
-    
+
     return Ticket.draft(
         new Ticket.Request(
             titleOf(details.title().orElse(plan.summary())),
@@ -175,9 +175,10 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
   }
 
   static String titleOf(String text) {
-return ShortText.cut(ShortText.oneLine(ShortText.masked(text)), MAX_TITLE_LENGTH);}
+    return ShortText.cut(ShortText.oneLine(ShortText.masked(text)), MAX_TITLE_LENGTH);
+  }
 
-private long start(RunRequest request, Details details, Optional<String> confirmed) {
+  private long start(RunRequest request, Details details, Optional<String> confirmed) {
     if (details.emergency() && details.reason().isEmpty()) {
       throw ApiProblem.invalid(
           "reason", "An emergency change needs a reason, which its reviewer will read.");

@@ -77,11 +77,14 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
                 now);
     if (!samePlan) {
       RunPlan previous = TicketTable.planOf(transaction, number).plan();
-// A title that the requester has written stays.
-if (ticket.request().title().equals(TicketRequests.titleOf(previous.summary()))) {
-ticket = ticket.withTitle(TicketRequests.titleOf(plan.summary()));}
+      // A title that the requester has written stays.
+      if (ticket.request().title().equals(TicketRequests.titleOf(previous.summary()))) {
+        ticket = ticket.withTitle(TicketRequests.titleOf(plan.summary()));
+      }
       TicketTable.replacePlan(
-          transaction, ticket, new TicketTable.StoredPlan(plan, diff(previous.text(), plan.text())));
+          transaction,
+          ticket,
+          new TicketTable.StoredPlan(plan, diff(previous.text(), plan.text())));
     }
     String text =
         samePlan

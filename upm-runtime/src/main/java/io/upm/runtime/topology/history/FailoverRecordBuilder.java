@@ -66,12 +66,19 @@ public final class FailoverRecordBuilder {
   }
 
   /**
-   * Whether the next memory starts a change of primary, which is a new intent at a higher epoch. An existing intent may raise the epoch again, and that starts no new change. A failover that needs no fencing has no intent.
+   * Whether the next memory starts a change of primary, which is a new intent at a higher epoch. An
+   * existing intent may raise the epoch again, and that starts no new change. A failover that needs
+   * no fencing has no intent.
    */
   static boolean startsPrimaryChange(Memory before, Memory next) {
     return before.source().isPresent()
         && next.epoch() > before.epoch()
-        && next.intent().map(intent -> !isSameIntent(before, intent)).orElse(before.intent().isEmpty() && next.source().isPresent() && !next.source().equals(before.source()));
+        && next.intent()
+            .map(intent -> !isSameIntent(before, intent))
+            .orElse(
+                before.intent().isEmpty()
+                    && next.source().isPresent()
+                    && !next.source().equals(before.source()));
   }
 
   private static boolean isSameIntent(Memory before, Intent next) {
@@ -90,23 +97,25 @@ public final class FailoverRecordBuilder {
   static FailoverRecordBuilder begin(
       FailoverObservation observed, Remember remembered, Optional<Instant> lastSeen, Instant now) {
     Memory next = remembered.memory();
-    
+
     var builder =
         new FailoverRecordBuilder(
             new Start(
                 observed.kind(),
                 observed.owner().getMetadata().getName(),
                 next.epoch(),
-                kindOf(next), remembered.reason(),
+                kindOf(next),
+                remembered.reason(),
                 observed.memory().source().orElseThrow(),
                 lastSeen,
                 now,
                 observedNodes(observed)));
     next.intent().ifPresent(builder::copyFromIntent);
-return builder;}
+    return builder;
+  }
 
-private static String kindOf(Memory next) {
-return next.intent().map(Intent::kind).orElse("failover");
+  private static String kindOf(Memory next) {
+    return next.intent().map(Intent::kind).orElse("failover");
   }
 
   /** Continues a record that a previous runtime process started. */

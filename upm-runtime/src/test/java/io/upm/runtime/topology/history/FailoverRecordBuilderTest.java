@@ -140,15 +140,19 @@ final class FailoverRecordBuilderTest {
   }
 
   @Test
-void aPromotionWithoutAnIntentBeginsOneButAnElectionDoesNot() {
-Memory known = Memory.EMPTY.withSource("db-0");
+  void aPromotionWithoutAnIntentBeginsOneButAnElectionDoesNot() {
+    Memory known = Memory.EMPTY.withSource("db-0");
 
-assertThat(FailoverRecordBuilder.startsPrimaryChange(known, known.withSource("db-1").withEpoch(1))).isTrue();
-assertThat(FailoverRecordBuilder.startsPrimaryChange(known, known.withSource("db-1"))).isFalse();
-assertThat(FailoverRecordBuilder.startsPrimaryChange(known, known.withEpoch(1))).isFalse();}
+    assertThat(
+            FailoverRecordBuilder.startsPrimaryChange(known, known.withSource("db-1").withEpoch(1)))
+        .isTrue();
+    assertThat(FailoverRecordBuilder.startsPrimaryChange(known, known.withSource("db-1")))
+        .isFalse();
+    assertThat(FailoverRecordBuilder.startsPrimaryChange(known, known.withEpoch(1))).isFalse();
+  }
 
-@Test
-void anIntentThatRaisesTheEpochAgainIsStillTheSame() {
+  @Test
+  void anIntentThatRaisesTheEpochAgainIsStillTheSame() {
     Memory begun = remembered("db-1", Map.of()).withSource("db-0");
     var chosen = new Intent("failover", "db-2", 5, BEGAN, after(12_000), Map.of());
     var another = new Intent("failover", "db-2", 5, after(3000), after(12_000), Map.of());

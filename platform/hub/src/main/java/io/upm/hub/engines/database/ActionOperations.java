@@ -87,9 +87,12 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
   }
 
   private Optional<String> ownStore() {
-return Optional.ofNullable(set.spec().backup()).map(SetBackupSpec::store).filter(stores::contains);}
+    return Optional.ofNullable(set.spec().backup())
+        .map(SetBackupSpec::store)
+        .filter(stores::contains);
+  }
 
-private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
+  private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
     Optional<String> named = fields.choice("unit", SetOperation.unitNames(snapshot));
     Target target = Target.of(snapshot, set.project(), named.orElse(set.name()), named.isEmpty());
     Unit unit = target.preferredUnit();
@@ -101,8 +104,12 @@ private PlannedChange plan(EngineSpec.Action action, RequestFields fields) {
             fields.text("secret"),
             fields.flag("stopEngine").orElse(false));
     GrpcCall call = ActionCall.of(unit, request);
-    boolean needsStore = action.schema().path("properties").has("endpoint") && request.secret().isEmpty() && !request.parameters().has("endpoint");
-Optional<String> store = fields.choice("store", stores).or(() -> ownStore().filter(_ -> needsStore));
+    boolean needsStore =
+        action.schema().path("properties").has("endpoint")
+            && request.secret().isEmpty()
+            && !request.parameters().has("endpoint");
+    Optional<String> store =
+        fields.choice("store", stores).or(() -> ownStore().filter(_ -> needsStore));
     call.setSpec(call.getSpec().withStore(store.orElse(null)));
     ShellCommand command = ShellCommand.upm("run", unitName, action.name());
     request

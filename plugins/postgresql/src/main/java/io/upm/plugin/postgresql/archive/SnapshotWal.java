@@ -1,6 +1,9 @@
 package io.upm.plugin.postgresql.archive;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -8,6 +11,11 @@ import java.util.OptionalLong;
 
 /** Where the WAL ends in the snapshot of a data directory. */
 public record SnapshotWal(Path data) {
+  /** These fields of ControlFileData (pg_control.h) are the same in all supported versions. */
+  private static final int UPDATE_SECOND_OFFSET = 24;
+
+  private static final int CHECKPOINT_OFFSET = 32;
+
   /** Returns the path that replays only the snapshot's own WAL, on its newest timeline. */
   public WalReplayPath ownPath() throws IOException {
     var wal = new LocalWal(data);
@@ -22,6 +30,25 @@ public record SnapshotWal(Path data) {
             Instant.EPOCH,
             bytes);
     return new WalReplayPath(end, wal.history(timeline), /* files= */ 0, Optional.empty());
+  }
+
+  /**
+   * Whether all commits in the data files are from before a time. A recovery doesn't see those
+   * before the last checkpoint, so it couldn't refuse an earlier target.
+   */
+  public boolean isCheckpointBefore(Instant time) throws IOException {
+    return Instant.ofEpochSecond(controlField(UPDATE_SECOND_OFFSET) + 1).isBefore(time);
+  }
+
+  /** Likewise for a position. */
+  public boolean isCheckpointBefore(long lsn) throws IOException {
+    return controlField(CHECKPOINT_OFFSET) < lsn;
+  }
+
+  private long controlField(int offset) throws IOException {
+    return ByteBuffer.wrap(Files.readAllBytes(data.resolve(ArchiveGeneration.CONTROL_FILE)))
+        .order(ByteOrder.nativeOrder())
+        .getLong(offset);
   }
 
   /**

@@ -59,8 +59,13 @@ record SnapshotData(Path data, Path staging, ActionContext context) {
     }
     take();
     String cause = "its WAL doesn't end between the backup and the end of the archive";
-    OptionalLong first = new SnapshotWal(data).indexOn(path);
-    if (first.isPresent() && unarchived.files().isEmpty()) {
+    var wal = new SnapshotWal(data);
+    OptionalLong first = wal.indexOn(path);
+    if (target.isTime()
+        ? !wal.isCheckpointBefore(target.time())
+        : !wal.isCheckpointBefore(target.lsn().orElse(Long.MAX_VALUE))) {
+      cause = "it is newer than the target";
+    } else if (first.isPresent() && unarchived.files().isEmpty()) {
       var recovery = new PrivateRecovery(data, staging, context);
       try {
         Optional<PrivateRecovery.EndPoint> reached =
