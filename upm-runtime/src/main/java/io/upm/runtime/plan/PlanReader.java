@@ -116,7 +116,7 @@ public final class PlanReader {
             desired,
             engine,
             units,
-            topology(snapshot, name),
+            topology(snapshot, name, desired.getSpec().units()).state(),
             () -> references.defaultsOfRetainedVolume(desired, engine));
     defaults = references.withStoreIdentity(desired, defaults, units);
     defaults =
