@@ -63,7 +63,8 @@ func (c *controller) DeleteVolume(_ context.Context, request *csi.DeleteVolumeRe
 
 func (c *controller) CreateSnapshot(_ context.Context, request *csi.CreateSnapshotRequest) (*csi.CreateSnapshotResponse, error) {
 	if message := request.Parameters[failParameter]; message != "" {
-		return nil, status.Error(codes.ResourceExhausted, message)
+		// After ResourceExhausted, the sidecar would keep a deleted snapshot until a retry succeeds.
+		return nil, status.Error(codes.Internal, message)
 	}
 	// A subvolume has the times of its source, so a file beside it has that of its creation.
 	stamp := c.path(request.Name) + ".created"

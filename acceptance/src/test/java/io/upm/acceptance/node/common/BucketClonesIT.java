@@ -32,19 +32,23 @@ class BucketClonesIT {
   void cloneHasThePresentDataAndItsOwnPassword(String type, @TempDir Path bucket) throws Exception {
     engine = type;
     cluster = Cluster.inNamespace("acceptance-bucket-clone-" + engine);
-    try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket); var _ = cluster) {
+    try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket);
+        var _ = cluster) {
       store.declareIn(cluster);
-      cluster.apply("""
+      cluster.apply(
+          """
           apiVersion: upm.syntropycloud.io/v1alpha2
           kind: UnitSet
           metadata: {name: orders}
           spec: {type: %s, units: 1, backup: {store: s3}}
-          """.formatted(engine));
+          """
+              .formatted(engine));
       cluster.awaitReady("orders", 1);
       var tool = new Tool(cluster.namespace);
       write("orders", 1);
 
-      assertThat(tool.runInProcess("clone", "orders", "dev").expect(0).out()).contains("from the bucket", "takes no snapshots");
+      assertThat(tool.runInProcess("clone", "orders", "dev").expect(0).out())
+          .contains("from the bucket", "takes no snapshots");
       assertThat(read("dev")).containsExactly(1L);
       String password = secret("dev", "password");
       assertThat(password).isNotEqualTo(secret("orders", "password"));
@@ -56,8 +60,21 @@ class BucketClonesIT {
       assertThat(read("orders")).containsExactlyInAnyOrder(1L, 3L);
       assertThat(secret("dev", "password")).isEqualTo(password);
 
-      assertThat(tool.runInProcess("clone", "orders", "masked", "--mask", Files.writeString(bucket.resolve("mask.sql"), "SELECT 1;").toString()).expect(1).err()).contains("mask");
+      assertThat(
+              tool.runInProcess(
+                      "clone",
+                      "orders",
+                      "masked",
+                      "--mask",
+                      Files.writeString(bucket.resolve("mask.sql"), "SELECT 1;").toString())
+                  .expect(1)
+                  .err())
+          .contains("mask");
       assertThat(cluster.pod("masked-0")).isEmpty();
+
+      assertThat(tool.runInProcess("clone", "--delete", "dev").expect(2).err()).contains("--yes");
+      tool.runInProcess("clone", "--delete", "dev", "--yes").expect(0);
+      cluster.await("the clone is deleted", () -> cluster.pod("dev-0").isEmpty());
     }
   }
 

@@ -121,7 +121,7 @@ public abstract class CloneScenario {
                       set.script("UPDATE nowhere SET email = NULL;"))
                   .expect(1)
                   .err())
-          .contains("has kept its data");
+          .contains("has kept its data", "Later refreshes use this script too");
       assertThat(set.sql("dev", "SELECT email FROM customers WHERE id = 1"))
           .containsExactly("changed");
 

@@ -194,7 +194,7 @@ public final class CloneCommand extends BaseCommand {
   private static CliException usage() {
     return new CliException(
         ExitCodes.USAGE,
-        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --expires or --delete. A refresh may have --until and --mask.");
+        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --expires or --delete. A refresh may have --until and --mask. For other changes, such as of its schedule, run: kubectl edit clone NAME");
   }
 
   private CloneSpec newSpec(String source, Optional<String> mask) {
@@ -243,7 +243,11 @@ public final class CloneCommand extends BaseCommand {
       throws InterruptedException {
     String name = clone.getMetadata().getName();
     if (delete) {
-      runner.run(planner.delete(clone));
+      OperationPlan deletion = planner.delete(clone);
+      if (deletion.dataLoss().isPresent()) {
+        runner.confirm("Delete %s with its volumes?".formatted(name), deletion);
+      }
+      runner.run(deletion);
       runner.print("deleted Clone " + name);
       return;
     }
@@ -277,10 +281,17 @@ public final class CloneCommand extends BaseCommand {
               return new Poller.Result<>(
                   live,
                   live.settled(),
-                  live.settled() || live.getStatus() == null ? "" : live.getStatus().message());
+                  live.getStatus() == null || live.getStatus().phase().isIdle()
+                      ? ""
+                      : live.getStatus().message());
             });
     if (clone.getStatus().hasFailed() || clone.getStatus().data() == null) {
-      throw new CliException(ExitCodes.FAILURE, clone.getStatus().message());
+      String advice =
+          refresh && maskFile != null
+              ? "%nLater refreshes use this script too. To replace it, run: upm clone --refresh %s --mask FILE -n %s"
+                  .formatted(name, runner.cluster().namespace())
+              : "";
+      throw new CliException(ExitCodes.FAILURE, clone.getStatus().message() + advice);
     }
     CloneText.result(clone).forEach(runner::print);
   }

@@ -71,6 +71,9 @@ public final class CloneText {
         .map("Its next refresh is at %s."::formatted)
         .ifPresent(lines::add);
     lines.add(
+        "Each declared user has a connection Secret too, which upm status %s lists."
+            .formatted(name));
+    lines.add(
         "The Secret %s has its address and password. To connect, run: upm connect %s -n %s"
             .formatted(
                 Optional.ofNullable(status.binding())
