@@ -1,5 +1,6 @@
 package io.upm.api;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.Namespaced;
@@ -117,11 +118,13 @@ public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> imple
   }
 
   /** Whether a Clone has created it. */
+  @JsonIgnore
   public boolean isClone() {
     return getMetadata().getLabels().containsKey(Names.LABEL_CLONE);
   }
 
   /** Whether it is the copy that an Upgrade has created. */
+  @JsonIgnore
   public boolean isUpgradeCopy() {
     return getMetadata().getLabels().containsKey(Names.LABEL_UPGRADE);
   }
