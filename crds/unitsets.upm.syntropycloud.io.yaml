@@ -50,8 +50,6 @@ spec:
     schema:
       openAPIV3Schema:
         properties:
-          clone:
-            type: boolean
           spec:
             properties:
               backup:
@@ -3600,8 +3598,6 @@ spec:
             x-kubernetes-preserve-unknown-fields: true
             default:
               observedGeneration: -1
-          upgradeCopy:
-            type: boolean
         type: object
         x-kubernetes-validations:
         - message: "metadata.name must start with a letter and contain only lower-case letters, digits and dashes: Service names are derived from it"
