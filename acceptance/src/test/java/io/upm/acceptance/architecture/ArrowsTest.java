@@ -216,6 +216,7 @@ class ArrowsTest {
                             "io.upm.runtime.engine..",
                             "io.upm.runtime.publish..",
                             "io.upm.runtime.train..",
+                            "io.upm.runtime.snapshot..",
                             "io.upm.runtime.plugin.."))))
         .orShould()
         .dependOnClassesThat()

@@ -55,6 +55,7 @@ class EngineTagsTest {
       Set.of(
           "quick",
           "side-by-side",
+          "snapshots",
           "ipv6",
           "base-image",
           "docs",

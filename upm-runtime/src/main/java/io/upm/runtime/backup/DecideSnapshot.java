@@ -8,7 +8,7 @@ import io.upm.api.BackupStatus.Phase;
 import io.upm.api.Conditions;
 import io.upm.api.Names;
 import io.upm.api.Owners;
-import io.upm.records.catalog.CatalogKeys;
+import io.upm.operations.catalog.CatalogCodec;
 import io.upm.runtime.snapshot.SnapshotState;
 import io.upm.runtime.snapshot.SnapshotSupport;
 import io.upm.runtime.steps.Write;
@@ -85,7 +85,7 @@ record DecideSnapshot(
     }
     // The storage's clock may differ, so the first observation counts as the time of the cut.
     Map<String, String> cut =
-        state.isCut() ? Map.of(CatalogKeys.FROM, recordedCut().orElse(now.toString())) : Map.of();
+        state.isCut() ? CatalogCodec.snapshotCutAt(recordedCut().orElse(now.toString())) : Map.of();
     if (state.isReady()) {
       return new Outcome(
           report(Phase.SUCCEEDED, "VolumeSnapshot %s is ready".formatted(name()), cut),
@@ -121,7 +121,7 @@ record DecideSnapshot(
   }
 
   private Optional<String> recordedCut() {
-    return Optional.ofNullable(backup.getStatus()).map(last -> last.values().get(CatalogKeys.FROM));
+    return Optional.ofNullable(backup.getStatus()).flatMap(CatalogCodec::snapshotCut);
   }
 
   private BackupStatus report(Phase phase, String message, Map<String, String> added) {

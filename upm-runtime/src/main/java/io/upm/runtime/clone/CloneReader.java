@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
@@ -20,6 +19,7 @@ import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.api.UpmResource;
 import io.upm.operations.backup.PrimaryCall;
 import io.upm.operations.backup.Retention;
 import io.upm.operations.backup.SetDefinition;
@@ -100,7 +100,7 @@ final class CloneReader {
       case USERS ->
           replacement.applyUsers(
               sourceSet().map(set -> SetDefinition.read(client, set)),
-              Stream.<CustomResource<?, ProvisionStatus>>concat(
+              Stream.<UpmResource<?, ProvisionStatus>>concat(
                       own.declaredFor(name(), Database.class),
                       own.declaredFor(name(), DatabaseUser.class))
                   .toList());

@@ -153,12 +153,12 @@ record DecideCloneSource(
   private CloneDecision afterFlush(@Nullable String note, Optional<String> noSnapshots) {
     Optional<Boolean> succeeded =
         flush
-            .map(GrpcCall::getStatus)
+            .map(call -> call.getStatus())
             .filter(GrpcCallStatus::ended)
             .map(call -> call.phase() == GrpcCallStatus.Phase.SUCCEEDED)
             .or(() ->
                 taken
-                    .map(Backup::getStatus)
+                    .map(backup -> backup.getStatus())
                     .filter(BackupStatus::finished)
                     .map(logs -> logs.phase() == BackupStatus.Phase.SUCCEEDED));
     if (succeeded.isEmpty() && source.isRunning()) {
@@ -232,7 +232,7 @@ record DecideCloneSource(
       return TypedTime.parse(choice.until()).orElse(choice.base().completeUntil());
     }
     return flush
-        .map(GrpcCall::getStatus)
+        .map(call -> call.getStatus())
         .filter(call -> call.phase() == GrpcCallStatus.Phase.SUCCEEDED)
         .map(GrpcCallStatus::startTime)
         .map(Instant::parse)
@@ -242,7 +242,8 @@ record DecideCloneSource(
 
   private CloneDecision takeBackup(BackupSpec spec, @Nullable String note) {
     if (taken.isPresent()) {
-      boolean hasStarted = taken.map(Backup::getStatus).map(BackupStatus::call).isPresent();
+      boolean hasStarted =
+          taken.map(backup -> backup.getStatus()).map(BackupStatus::call).isPresent();
       return hasStarted || !run.hasLasted(SOURCE_TIMEOUT)
           ? restoreAlone(taken.get(), note)
           : notRunning();

@@ -3,7 +3,6 @@ package io.upm.runtime.clone;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.CustomResource;
 import io.upm.api.Backup;
 import io.upm.api.CloneStatus.Step;
 import io.upm.api.ConditionTypes;
@@ -16,6 +15,7 @@ import io.upm.api.Owners;
 import io.upm.api.ProvisionStatus;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.UnitSet;
+import io.upm.api.UpmResource;
 import io.upm.operations.backup.SetDefinition;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.runtime.backup.TemporarySet;
@@ -245,7 +245,7 @@ record DecideReplacement(CloneRun run) {
    * @param declared the Databases and DatabaseUsers of the clone's set
    */
   CloneDecision applyUsers(
-      Optional<SetDefinition> source, List<? extends CustomResource<?, ProvisionStatus>> declared) {
+      Optional<SetDefinition> source, List<? extends UpmResource<?, ProvisionStatus>> declared) {
     String since = run.attempt().since();
     var writes = new ArrayList<Write>();
     for (HasMetadata copy : source.map(run.objects()::declarations).orElse(List.of())) {
@@ -257,7 +257,7 @@ record DecideReplacement(CloneRun run) {
       }
     }
     boolean areApplied = writes.isEmpty();
-    for (CustomResource<?, ProvisionStatus> one : declared) {
+    for (UpmResource<?, ProvisionStatus> one : declared) {
       if (!since.equals(one.getMetadata().getAnnotations().get(Names.ANNOTATION_APPLY))) {
         writes.add(new Write(Verb.MERGE_METADATA, requestApply(one, since)));
       }

@@ -7,7 +7,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
 import io.upm.api.BackupStatus.Phase;
 import io.upm.records.catalog.CatalogKeys;
-import io.upm.runtime.snapshot.Snapshots;
+import io.upm.runtime.snapshot.SampleSnapshots;
 import io.upm.runtime.snapshot.VolumeSnapshot;
 import io.upm.runtime.steps.Write;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DecideSnapshotTest {
-  private static final Instant START = Snapshots.CREATED;
+  private static final Instant START = SampleSnapshots.CREATED;
   private static final VolumeSnapshot.Status UPLOADING =
       new VolumeSnapshot.Status(false, START.toString(), null, "content", null);
 
@@ -94,8 +94,8 @@ class DecideSnapshotTest {
     return new DecideSnapshot(
             backup,
             ofCall,
-            reported.map(status -> Snapshots.reported(snapshot, status)),
-            Optional.of(Snapshots.volume("standard", "1Gi")),
+            reported.map(status -> SampleSnapshots.reported(snapshot, status)),
+            Optional.of(SampleSnapshots.volume("standard", "1Gi")),
             START.plusSeconds(seconds))
         .decide();
   }

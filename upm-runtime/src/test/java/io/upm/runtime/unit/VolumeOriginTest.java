@@ -7,7 +7,7 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import io.upm.api.Names;
 import io.upm.api.TestManifests;
 import io.upm.host.document.InstanceDocument;
-import io.upm.runtime.snapshot.Snapshots;
+import io.upm.runtime.snapshot.SampleSnapshots;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +20,7 @@ class VolumeOriginTest {
 
   @Test
   void newVolumeIsCreatedFromTheSnapshotAndIsAtLeastAsLarge() {
-    views.snapshot = Optional.of(Snapshots.ready("noon", "standard", "150Gi"));
+    views.snapshot = Optional.of(SampleSnapshots.ready("noon", "standard", "150Gi"));
 
     PersistentVolumeClaim claim = desiredClaim(/* hadData= */ false);
 
@@ -32,9 +32,9 @@ class VolumeOriginTest {
 
   @Test
   void existingVolumeKeepsItsOriginWhateverTheSpecNames() {
-    views.snapshot = Optional.of(Snapshots.ready("noon", "standard", "1Gi"));
+    views.snapshot = Optional.of(SampleSnapshots.ready("noon", "standard", "1Gi"));
     PersistentVolumeClaim created = desiredClaim(/* hadData= */ false);
-    views.snapshot = Optional.of(Snapshots.ready("evening", "standard", "1Gi"));
+    views.snapshot = Optional.of(SampleSnapshots.ready("evening", "standard", "1Gi"));
 
     views.claims = Map.of("solo-0-data", created);
     assertThat(desiredClaim(/* hadData= */ true).getSpec().getDataSource())
@@ -50,14 +50,14 @@ class VolumeOriginTest {
 
   @Test
   void lostVolumeIsNotReplacedByTheOldSnapshot() {
-    views.snapshot = Optional.of(Snapshots.ready("noon", "standard", "1Gi"));
+    views.snapshot = Optional.of(SampleSnapshots.ready("noon", "standard", "1Gi"));
 
     assertThat(desiredClaim(/* hadData= */ true).getSpec().getDataSource()).isNull();
   }
 
   @Test
   void unusableSnapshotDelaysOnlyARestoreThatNeedsIt() {
-    views.snapshot = Optional.of(Snapshots.ready("noon", "slow", "1Gi"));
+    views.snapshot = Optional.of(SampleSnapshots.ready("noon", "slow", "1Gi"));
 
     assertThat(desiredClaim(/* hadData= */ false).getSpec().getDataSource()).isNull();
     assertThat(VolumeOrigin.awaited(views.view(), views.engine, /* hadData= */ false)).isEmpty();

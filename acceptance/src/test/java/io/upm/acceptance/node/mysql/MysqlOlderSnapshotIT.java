@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.DatabaseClient;
 import io.upm.acceptance.node.support.GrowthScenario;
+import io.upm.acceptance.node.support.HostPathSnapshot;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Tool;
-import io.upm.acceptance.node.support.VolumeSnapshot;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -43,7 +43,7 @@ class MysqlOlderSnapshotIT {
           "the first backup",
           () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
       clientOf(SET).execute("CREATE DATABASE shop", "CREATE TABLE shop.item (id INT PRIMARY KEY)");
-      var volume = new VolumeSnapshot(cluster, SET, snapshot);
+      var volume = new HostPathSnapshot(cluster, SET, snapshot);
       volume.whileHibernated(volume::take);
       insert(1);
       upm("backup", SET).expect(0);

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.upm.acceptance.node.support.Cluster;
 import io.upm.acceptance.node.support.GrowthScenario;
+import io.upm.acceptance.node.support.HostPathSnapshot;
 import io.upm.acceptance.node.support.HostStore;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.PostgresLedger;
 import io.upm.acceptance.node.support.Tool;
-import io.upm.acceptance.node.support.VolumeSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -37,7 +37,7 @@ class PostgresOlderSnapshotIT {
           "the first backup",
           () -> cluster.is("BackupSchedule", "orders-backup", "LastBackupSucceeded"));
       ledgerOf(SET).prepare();
-      var volume = new VolumeSnapshot(cluster, SET, snapshot);
+      var volume = new HostPathSnapshot(cluster, SET, snapshot);
       volume.whileHibernated(volume::take);
       write(1);
       Instant beforeLoss = Instant.now();

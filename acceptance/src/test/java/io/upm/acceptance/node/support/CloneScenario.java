@@ -23,14 +23,14 @@ public abstract class CloneScenario {
   @Test
   void cloneFromSnapshotsHasEveryRowAndIsRefreshedAtItsAddress(@TempDir Path directory)
       throws Exception {
-    try (var set = new ClonedSet("acceptance-clone", engine, 2, "btrfs", directory)) {
+    try (var set = new CustomerSet("acceptance-clone", engine, 2, "btrfs", directory)) {
       try (var writer = NumberedWriter.start(set.source.site.readWrite(), 20_000)) {
         set.cluster.await("some writes", () -> writer.acknowledgedSoFar() > 20);
         Set<Long> before = writer.acknowledgedAfter(0);
         assertThat(set.upm("clone", "orders", "dev").expect(0).out()).contains("from a snapshot");
         assertHasRows(set, before);
         assertHasOwnLogins(set);
-        assertThat(set.filesWith("dev", ClonedSet.PLANTED))
+        assertThat(set.filesWith("dev", CustomerSet.PLANTED))
             .as("the search finds unmasked values")
             .isNotEmpty();
         assertThat(set.filesWith("dev", set.source.site.password())).isEmpty();
@@ -73,7 +73,7 @@ public abstract class CloneScenario {
   @Test
   void maskedCloneHasNoOriginalValueAndFeedsAllowedNamespaces(@TempDir Path directory)
       throws Exception {
-    try (var set = new ClonedSet("acceptance-mask", engine, 1, "btrfs", directory);
+    try (var set = new CustomerSet("acceptance-mask", engine, 1, "btrfs", directory);
         Cluster allowed = Cluster.inNamespace("acceptance-mask-team-" + engine)) {
       assertThat(
               set.upm(
@@ -85,7 +85,7 @@ public abstract class CloneScenario {
                   .expect(1)
                   .err())
           .contains("The masking script failed", "line 2")
-          .doesNotContain(ClonedSet.PLANTED);
+          .doesNotContain(CustomerSet.PLANTED);
       assertThat(
               set.upm(
                       "clone",
@@ -104,7 +104,7 @@ public abstract class CloneScenario {
               "orders",
               "dev",
               "--mask",
-              set.script(ClonedSet.MASK),
+              set.script(CustomerSet.MASK),
               "--allow-namespace",
               allowed.namespace)
           .expect(0);
@@ -126,11 +126,11 @@ public abstract class CloneScenario {
           .containsExactly("changed");
 
       assertThat(
-              ClonedSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine")
+              CustomerSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine")
                   .expect(1)
                   .err())
           .contains("allowedNamespaces");
-      ClonedSet.upm(allowed, "clone", set.cluster.namespace + "/dev", "mine").expect(0);
+      CustomerSet.upm(allowed, "clone", set.cluster.namespace + "/dev", "mine").expect(0);
       assertThat(set.sql(allowed, "mine", "SELECT email FROM customers WHERE id < 3 ORDER BY id"))
           .containsExactly("changed", "user2@example.org");
       set.awaitCleanup();
@@ -139,7 +139,7 @@ public abstract class CloneScenario {
 
   @Test
   void cloneStaysClosedIfItsAgentIsKilledInTheMasking(@TempDir Path directory) throws Exception {
-    try (var set = new ClonedSet("acceptance-mask-kill", engine, 1, "btrfs", directory)) {
+    try (var set = new CustomerSet("acceptance-mask-kill", engine, 1, "btrfs", directory)) {
       String pause = set.source.isMysql ? "DO SLEEP(8);\n" : "SELECT pg_sleep(8);\n";
       set.upm(
               "clone",
@@ -147,7 +147,7 @@ public abstract class CloneScenario {
               "dev",
               "--wait=false",
               "--mask",
-              set.script(pause + ClonedSet.MASK))
+              set.script(pause + CustomerSet.MASK))
           .expect(0);
       set.cluster.await(
           "the script runs",
@@ -166,9 +166,9 @@ public abstract class CloneScenario {
 
   @Test
   void cloneWithoutSnapshotsUsesTheBucket(@TempDir Path directory) throws Exception {
-    try (var set = new ClonedSet("acceptance-clone-bucket", engine, 1, "standard", directory)) {
+    try (var set = new CustomerSet("acceptance-clone-bucket", engine, 1, "standard", directory)) {
       assertThat(
-              set.upm("clone", "orders", "dev", "--mask", set.script(ClonedSet.MASK))
+              set.upm("clone", "orders", "dev", "--mask", set.script(CustomerSet.MASK))
                   .expect(0)
                   .out())
           .contains("from the bucket", "no CSI driver");
@@ -181,38 +181,38 @@ public abstract class CloneScenario {
       set.cluster.awaitReady("dev", 1);
       assertThat(set.sql("dev", "SELECT count(*) FROM customers")).containsExactly("799");
 
-      set.upm("clone", "--refresh", "dev", "--mask", set.script(ClonedSet.MASK)).expect(0);
+      set.upm("clone", "--refresh", "dev", "--mask", set.script(CustomerSet.MASK)).expect(0);
       assertIsMasked(set);
       assertHasOwnLogins(set);
     }
   }
 
-  private static void assertHasRows(ClonedSet set, Set<Long> acknowledged) throws IOException {
+  private static void assertHasRows(CustomerSet set, Set<Long> acknowledged) throws IOException {
     assertThat(
             NumberedWriter.missing(
                 set.source.site.ledgerOf("dev", set.cluster.podAddress("dev-0")), acknowledged))
         .isEmpty();
   }
 
-  private static void assertHasOwnLogins(ClonedSet set) {
+  private static void assertHasOwnLogins(CustomerSet set) {
     assertThat(set.logsIn("dev", "orders-admin-connection")).isFalse();
     assertThat(set.logsIn("dev", "app-connection")).isFalse();
     assertThat(set.logsIn("dev", "dev-app-connection")).isTrue();
   }
 
-  private static void assertIsMasked(ClonedSet set) {
+  private static void assertIsMasked(CustomerSet set) {
     assertThat(set.sql("dev", "SELECT count(*) FROM customers WHERE email LIKE 'user%'"))
         .containsExactly("800");
-    assertThat(set.filesWith("dev", ClonedSet.PLANTED)).isEmpty();
+    assertThat(set.filesWith("dev", CustomerSet.PLANTED)).isEmpty();
   }
 
   /** The agent must set a snapshot's files aside only once. */
-  private static void assertKeepsItsDataAtARestart(ClonedSet set) {
+  private static void assertKeepsItsDataAtARestart(CustomerSet set) {
     set.upm("restart", "dev", "--yes").expect(0);
     assertThat(set.sql("dev", "SELECT count(*) FROM migrated")).containsExactly("0");
   }
 
-  private static Map<String, String> connectionSecret(ClonedSet set) {
+  private static Map<String, String> connectionSecret(CustomerSet set) {
     return set.cluster
         .client
         .secrets()

@@ -27,7 +27,7 @@ public abstract class SnapshotScenario {
   @Test
   void restoresAndRecoveriesStartFromTheSnapshotOfAReplica(@TempDir Path directory)
       throws Exception {
-    try (var set = new ClonedSet("acceptance-snapshot", engine, 2, "btrfs", directory)) {
+    try (var set = new CustomerSet("acceptance-snapshot", engine, 2, "btrfs", directory)) {
       set.upm("backup", "orders", "--snapshot", "--name", "noon", "--verify").expect(0);
       assertThat(set.upm("backups", "orders").expect(0).out()).contains("noon");
       set.source.sql("shop", "DELETE FROM customers WHERE id > 700");
@@ -63,7 +63,7 @@ public abstract class SnapshotScenario {
   @Test
   void snapshotThatIsAfterTheTargetOrDeletedLeavesTheRestoreToTheBucket(@TempDir Path directory)
       throws Exception {
-    try (var set = new ClonedSet("acceptance-snapshot-gone", engine, 1, "btrfs", directory)) {
+    try (var set = new CustomerSet("acceptance-snapshot-gone", engine, 1, "btrfs", directory)) {
       Instant before = HostStore.timeBetweenWrites();
       set.source.sql("shop", "DELETE FROM customers WHERE id > 700");
       set.upm("backup", "orders", "--snapshot", "--name", "noon").expect(0);
@@ -88,7 +88,7 @@ public abstract class SnapshotScenario {
     }
   }
 
-  private static String restoreLog(ClonedSet set, String name) {
+  private static String restoreLog(CustomerSet set, String name) {
     return set
         .cluster
         .client

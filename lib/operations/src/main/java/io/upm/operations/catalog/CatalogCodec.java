@@ -285,4 +285,14 @@ public final class CatalogCodec {
         .mapToLong(object -> object.path(field).asLong())
         .sum();
   }
+
+  /** Returns the values that record when the storage has cut a snapshot. */
+  public static Map<String, String> snapshotCutAt(String time) {
+    return Map.of(CatalogKeys.FROM, time);
+  }
+
+  /** Reads the time that {@link #snapshotCutAt} has recorded. */
+  public static Optional<String> snapshotCut(BackupStatus status) {
+    return Optional.ofNullable(status.values().get(CatalogKeys.FROM));
+  }
 }

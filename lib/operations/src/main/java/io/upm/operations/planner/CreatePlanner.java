@@ -164,11 +164,11 @@ public final class CreatePlanner {
       List<PersistentVolumeClaim> kept = keptPvcs(cluster, name, set.path("spec"));
       existingData(set.path("spec"), kept).ifPresent(plan::warn);
       kept.forEach(pvc ->
-          new StorageClasses(cluster)
+          new StorageClassChecks(cluster)
               .impossibleGrowth(pvc, set.at("/spec/storageSize").asText())
               .map(cause ->
                   "%s The set would run, and report that as a problem. Choose the size %s."
-                      .formatted(cause, StorageClasses.sizeOf(pvc)))
+                      .formatted(cause, StorageClassChecks.sizeOf(pvc)))
               .ifPresent(plan::warn));
       var declared = LeftoverDeclarations.find(cluster, name);
       if (!declared.objects().isEmpty()) {
@@ -187,7 +187,7 @@ public final class CreatePlanner {
     // It is no error, because PersistentVolumes that were created by hand may name any class.
     Optional.ofNullable(set.at("/spec/storageClassName").textValue())
         .filter(wanted ->
-            NamespaceReader.ifReadable(() -> new StorageClasses(cluster).find(wanted).isEmpty())
+            NamespaceReader.ifReadable(() -> new StorageClassChecks(cluster).find(wanted).isEmpty())
                 .orElse(false))
         .map(
             "There is no storage class %s. The units won't start until it exists, or PersistentVolumes with that class do."

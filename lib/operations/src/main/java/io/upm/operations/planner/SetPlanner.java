@@ -44,7 +44,7 @@ public record SetPlanner(
     var plan = new OperationPlan().write(write);
     String path = database.isPresent() ? "/spec/proxy" : "/spec";
     JsonNode spec = write.after().at(path);
-    new StorageClasses(cluster)
+    new StorageClassChecks(cluster)
         .impossibleGrowth(name(), write.before().at(path), spec)
         .ifPresent(cause ->
             plan.refuse(

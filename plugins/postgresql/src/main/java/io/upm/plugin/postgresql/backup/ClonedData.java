@@ -45,7 +45,7 @@ record ClonedData(Path data, Path staging, ActionContext context) {
     }
     if (mask.isPresent()) {
       try (var server = new PrivatePostgres(context.instance(), context.processes(), data)) {
-        new Masking(server, data, staging, context).run(mask.get());
+        new PostgresMasking(server, data, staging, context).run(mask.get());
       }
     }
   }

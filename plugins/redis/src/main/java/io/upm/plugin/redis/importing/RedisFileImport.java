@@ -204,7 +204,7 @@ public final class RedisFileImport implements AgentAction<RedisFileImport.Parame
     long bytes = parameters.bytes();
     target.distrustSnapshots();
     try (InputStream in = Files.newInputStream(file)) {
-      SnapshotCopy snapshot = SnapshotCopy.ofLength(in::read, bytes);
+      RdbCopy snapshot = RdbCopy.ofLength(in::read, bytes);
       TargetLink link =
           relay.replaceData(
               marker,

@@ -99,10 +99,10 @@ final class SourceFollower {
     replicationId = reply[1];
     advance(Long.parseLong(reply[2]));
     String header = connection.readLine();
-    SnapshotCopy snapshot =
+    RdbCopy snapshot =
         header.startsWith(END_MARK) && header.length() == END_MARK.length() + END_MARK_LENGTH
-            ? SnapshotCopy.untilMark(connection::readBytes, header.substring(END_MARK.length()))
-            : SnapshotCopy.ofLength(connection::readBytes, RespConnection.length(header, '$'));
+            ? RdbCopy.untilMark(connection::readBytes, header.substring(END_MARK.length()))
+            : RdbCopy.ofLength(connection::readBytes, RespConnection.length(header, '$'));
     TargetLink target =
         relay.replaceData(
             filter.marker(),

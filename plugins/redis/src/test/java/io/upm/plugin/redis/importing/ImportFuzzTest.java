@@ -49,7 +49,7 @@ class ImportFuzzTest {
     Fuzzer.of(RDB)
         .mayThrow(IOException.class)
         .run(bytes ->
-            SnapshotCopy.ofLength(new ByteArrayInputStream(bytes)::read, bytes.length)
+            RdbCopy.ofLength(new ByteArrayInputStream(bytes)::read, bytes.length)
                 .writeTo(
                     ModuleDataDetector.refusing(Set.of("search"), OutputStream.nullOutputStream()),
                     MARKER,

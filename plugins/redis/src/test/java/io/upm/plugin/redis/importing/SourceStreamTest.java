@@ -91,8 +91,7 @@ class SourceStreamTest {
     String entries = "x".repeat(70_000);
     var in = new ByteArrayInputStream(bytes(withChecksum("REDIS0011" + entries) + END_MARK));
 
-    SnapshotCopy.untilMark(
-            (to, at, count) -> in.read(to, at, Math.min(count, bytesPerRead)), END_MARK)
+    RdbCopy.untilMark((to, at, count) -> in.read(to, at, Math.min(count, bytesPerRead)), END_MARK)
         .writeTo(target, MARKER, _ -> {});
 
     assertThat(received()).isEqualTo(withChecksum("REDIS0011" + MARKER.rdbEntry() + entries));
@@ -141,7 +140,7 @@ class SourceStreamTest {
   }
 
   private void copy(byte[] snapshot, int length) throws IOException {
-    SnapshotCopy.ofLength(new ByteArrayInputStream(snapshot)::read, length)
+    RdbCopy.ofLength(new ByteArrayInputStream(snapshot)::read, length)
         .writeTo(target, MARKER, _ -> {});
   }
 

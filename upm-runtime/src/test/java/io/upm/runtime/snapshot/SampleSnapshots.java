@@ -6,10 +6,10 @@ import io.fabric8.kubernetes.api.model.Quantity;
 import java.time.Instant;
 
 /** Builds VolumeSnapshots as their controller reports them. */
-public final class Snapshots {
+public final class SampleSnapshots {
   public static final Instant CREATED = Instant.parse("2026-11-21T12:00:00Z");
 
-  private Snapshots() {}
+  private SampleSnapshots() {}
 
   public static SnapshotSupport.Available volume(String storageClass, String capacity) {
     return new SnapshotSupport.Available(

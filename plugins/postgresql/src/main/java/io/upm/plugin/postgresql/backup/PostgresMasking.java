@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * WAL and the files of unfinished transactions. A table that the script didn't change may have dead
  * rows with them too, so all tables are rewritten.
  */
-record Masking(PrivatePostgres server, Path data, Path staging, ActionContext context) {
+record PostgresMasking(PrivatePostgres server, Path data, Path staging, ActionContext context) {
   /** A database's own settings must not limit or redirect a session. */
   private static final String OPTIONS =
       "-c role=none -c statement_timeout=0 -c lock_timeout=0 -c default_transaction_read_only=off -c session_replication_role=origin";

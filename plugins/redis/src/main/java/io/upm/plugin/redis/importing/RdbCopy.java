@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
  * Copies an RDB snapshot, and inserts the import's marker after its header. It verifies the
  * original's checksum, and ends the copy with a new one.
  */
-final class SnapshotCopy {
+final class RdbCopy {
   private static final int HEADER_BYTES = 9;
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -28,19 +28,19 @@ final class SnapshotCopy {
   private final Crc64 originalCrc = new Crc64();
   private final Crc64 copyCrc = new Crc64();
 
-  private SnapshotCopy(Input in, long length, byte[] endMark) {
+  private RdbCopy(Input in, long length, byte[] endMark) {
     this.in = in;
     this.length = length;
     this.endMark = endMark;
   }
 
-  static SnapshotCopy ofLength(Input in, long length) {
-    return new SnapshotCopy(in, length, new byte[0]);
+  static RdbCopy ofLength(Input in, long length) {
+    return new RdbCopy(in, length, new byte[0]);
   }
 
   /** For a diskless sync, whose length is unknown. The source sends nothing after the mark. */
-  static SnapshotCopy untilMark(Input in, String mark) {
-    return new SnapshotCopy(in, Long.MAX_VALUE, mark.getBytes(StandardCharsets.ISO_8859_1));
+  static RdbCopy untilMark(Input in, String mark) {
+    return new RdbCopy(in, Long.MAX_VALUE, mark.getBytes(StandardCharsets.ISO_8859_1));
   }
 
   /**

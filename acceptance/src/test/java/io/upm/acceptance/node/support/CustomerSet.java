@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A SQL set with customers whose addresses are secret, and the means to check its clones. */
-final class ClonedSet implements AutoCloseable {
+final class CustomerSet implements AutoCloseable {
   /** Each original address has it, so no file of a masked clone may. */
   static final String PLANTED = "plantedsecret";
 
@@ -29,7 +29,7 @@ final class ClonedSet implements AutoCloseable {
   final String engine;
   private final Path directory;
 
-  ClonedSet(String namespace, String engine, int units, String storageClass, Path directory)
+  CustomerSet(String namespace, String engine, int units, String storageClass, Path directory)
       throws IOException {
     this.engine = engine;
     this.directory = directory;

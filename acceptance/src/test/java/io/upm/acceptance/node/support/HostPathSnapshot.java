@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /** Copies the data volume of a set with one unit, as a CSI snapshot would. */
-public record VolumeSnapshot(Cluster cluster, String set, Path copy) {
+public record HostPathSnapshot(Cluster cluster, String set, Path copy) {
   public void take() {
     replace(copy, volume());
   }

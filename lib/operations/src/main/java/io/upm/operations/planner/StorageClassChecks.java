@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Checks a plan against the cluster's StorageClasses. */
-record StorageClasses(NamespaceReader cluster) {
+record StorageClassChecks(NamespaceReader cluster) {
   Optional<StorageClass> find(@Nullable String name) {
     return cluster.client().resources(StorageClass.class).list().getItems().stream()
         .filter(one -> one.getMetadata().getName().equals(name))

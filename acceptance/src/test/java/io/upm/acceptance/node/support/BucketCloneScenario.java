@@ -1,36 +1,27 @@
-package io.upm.acceptance.node.common;
+package io.upm.acceptance.node.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.upm.acceptance.node.support.Cluster;
-import io.upm.acceptance.node.support.GrowthScenario;
-import io.upm.acceptance.node.support.HostStore;
-import io.upm.acceptance.node.support.Ledger;
-import io.upm.acceptance.node.support.RedisLedger;
-import io.upm.acceptance.node.support.Tool;
-import io.upm.acceptance.node.support.ZookeeperLedger;
-import io.upm.acceptance.node.support.ZookeeperLogin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clones of the engines that take no volume snapshots. */
-@Tag("side-by-side")
-@Tag("redis")
-@Tag("zookeeper")
-class BucketClonesIT {
+/** Clones of an engine that takes no volume snapshots. */
+public abstract class BucketCloneScenario {
   private Cluster cluster;
-  private String engine;
+  private final String engine;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"redis", "zookeeper"})
-  void cloneHasThePresentDataAndItsOwnPassword(String type, @TempDir Path bucket) throws Exception {
-    engine = type;
+  protected BucketCloneScenario(String engine) {
+    this.engine = engine;
+  }
+
+  protected abstract Ledger ledger(String address, String user, String password);
+
+  @Test
+  void cloneHasThePresentDataAndItsOwnPassword(@TempDir Path bucket) throws Exception {
     cluster = Cluster.inNamespace("acceptance-bucket-clone-" + engine);
     try (var store = HostStore.start(cluster.client.getMasterUrl().getHost(), bucket);
         var _ = cluster) {
@@ -91,11 +82,7 @@ class BucketClonesIT {
   }
 
   private Ledger ledger(String set) {
-    String address = cluster.podAddress(set + "-0");
-    String password = secret(set, "password");
-    return engine.equals("redis")
-        ? new RedisLedger(address, password)
-        : new ZookeeperLedger(address, new ZookeeperLogin(secret(set, "username"), password));
+    return ledger(cluster.podAddress(set + "-0"), secret(set, "username"), secret(set, "password"));
   }
 
   private String secret(String set, String key) {

@@ -1,0 +1,20 @@
+package io.upm.acceptance.node.zookeeper;
+
+import io.upm.acceptance.node.support.BucketCloneScenario;
+import io.upm.acceptance.node.support.Ledger;
+import io.upm.acceptance.node.support.ZookeeperLedger;
+import io.upm.acceptance.node.support.ZookeeperLogin;
+import org.junit.jupiter.api.Tag;
+
+@Tag("side-by-side")
+@Tag("zookeeper")
+class ZookeeperClonesIT extends BucketCloneScenario {
+  ZookeeperClonesIT() {
+    super("zookeeper");
+  }
+
+  @Override
+  protected Ledger ledger(String address, String user, String password) {
+    return new ZookeeperLedger(address, new ZookeeperLogin(user, password));
+  }
+}
