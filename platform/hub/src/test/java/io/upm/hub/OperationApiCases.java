@@ -341,15 +341,13 @@ abstract class OperationApiCases extends OnRecordedHub {
   @Test
   void volumesThatCannotGrowAreNotResized() {
     String path = "/apis/storage.k8s.io/v1/storageclasses/growing";
-    server.apply(
-        path,
-        "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: growing}, provisioner: example.com/none}");
+    server.patch(path, json("{'allowVolumeExpansion':false}")).orThrow();
     try {
       assertProblem(
           start("resize", "{'storageSize':'50Gi'}"), Reason.CONFLICT, "can't grow to 50Gi");
       start("resize", "{'memory':'2Gi'}").ok();
     } finally {
-      server.delete(path);
+      server.patch(path, json("{'allowVolumeExpansion':true}")).orThrow();
     }
   }
 

@@ -146,7 +146,7 @@ public final class LifecyclePlanner {
             .findFirst();
     boolean replicates =
         target.units().size() > 1
-            && target.set().map(set -> set.getSpec().topology()).isPresent()
+            && !target.source().isEmpty()
             && engine.stream()
                 .flatMap(one -> one.topologies().stream())
                 .anyMatch(EngineSpec.Topology::promotion);
