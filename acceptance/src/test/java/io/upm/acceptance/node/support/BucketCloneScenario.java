@@ -31,7 +31,7 @@ public abstract class BucketCloneScenario {
           apiVersion: upm.syntropycloud.io/v1alpha2
           kind: UnitSet
           metadata: {name: orders}
-          spec: {type: %s, units: 1, backup: {store: s3}}
+          spec: {type: %s, units: 1, storageSize: 1Gi, backup: {store: s3}}
           """
               .formatted(engine));
       cluster.awaitReady("orders", 1);
