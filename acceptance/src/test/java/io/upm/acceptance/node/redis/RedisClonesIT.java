@@ -1,6 +1,7 @@
 package io.upm.acceptance.node.redis;
 
 import io.upm.acceptance.node.support.BucketCloneScenario;
+import io.upm.acceptance.node.support.GrowthScenario;
 import io.upm.acceptance.node.support.Ledger;
 import io.upm.acceptance.node.support.RedisLedger;
 import org.junit.jupiter.api.Tag;
@@ -13,7 +14,8 @@ class RedisClonesIT extends BucketCloneScenario {
   }
 
   @Override
-  protected Ledger ledger(String address, String user, String password) {
-    return new RedisLedger(address, password);
+  protected Ledger ledger(String set) {
+    return new RedisLedger(
+        cluster.podAddress(set + "-0"), GrowthScenario.secret(cluster, set + "-secret", "default"));
   }
 }

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Clones of an engine that takes no volume snapshots. */
 public abstract class BucketCloneScenario {
-  private Cluster cluster;
+  protected Cluster cluster;
   private final String engine;
 
   protected BucketCloneScenario(String engine) {
     this.engine = engine;
   }
 
-  protected abstract Ledger ledger(String address, String user, String password);
+  protected abstract Ledger ledger(String set);
 
   @Test
   void cloneHasThePresentDataAndItsOwnPassword(@TempDir Path bucket) throws Exception {
@@ -81,11 +81,7 @@ public abstract class BucketCloneScenario {
     }
   }
 
-  private Ledger ledger(String set) {
-    return ledger(cluster.podAddress(set + "-0"), secret(set, "username"), secret(set, "password"));
-  }
-
-  private String secret(String set, String key) {
+  protected String secret(String set, String key) {
     return GrowthScenario.secret(cluster, set + "-admin-connection", key);
   }
 }

@@ -14,7 +14,9 @@ class ZookeeperClonesIT extends BucketCloneScenario {
   }
 
   @Override
-  protected Ledger ledger(String address, String user, String password) {
-    return new ZookeeperLedger(address, new ZookeeperLogin(user, password));
+  protected Ledger ledger(String set) {
+    return new ZookeeperLedger(
+        cluster.podAddress(set + "-0"),
+        new ZookeeperLogin(secret(set, "username"), secret(set, "password")));
   }
 }
