@@ -66,11 +66,6 @@ public record RestoreFromSpec(
         snapshot);
   }
 
-  /** Returns the same restore, which starts from a snapshot if it can. */
-  public RestoreFromSpec withSnapshot(@Nullable String name) {
-    return new RestoreFromSpec(backup, action, parameters, secretRef, store, name);
-  }
-
   /** Whether nothing can be restored without the snapshot. */
   public boolean needsSnapshot() {
     return snapshot != null && backup == null && !parameterTree().has("source");

@@ -11,6 +11,7 @@ import io.upm.api.Conditions;
 import io.upm.api.Conditions.DesiredCondition;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetStatus;
+import io.upm.operations.planner.ClonePlanner;
 import io.upm.spi.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 record CloneLifecycle(Clone resource, Optional<UnitSet> set, Instant now) {
   boolean hasExpired() {
     return last().filter(status -> status.phase() == Phase.EXPIRED).isPresent()
-        || rules().expiry().filter(time -> !time.isAfter(now)).isPresent();
+        || ClonePlanner.expiryOf(resource).filter(time -> !time.isAfter(now)).isPresent();
   }
 
   /** Whether someone has deleted its set, which stands for the whole clone. */
@@ -195,7 +196,7 @@ record CloneLifecycle(Clone resource, Optional<UnitSet> set, Instant now) {
         phase,
         Conditions.shorten(message),
         data,
-        rules().expiry().map(Conditions::time).orElse(null),
+        ClonePlanner.expiryOf(resource).map(Conditions::time).orElse(null),
         Optional.ofNullable(attempt).flatMap(this::nextRefresh).map(Conditions::time).orElse(null),
         data == null
             ? null

@@ -10,7 +10,6 @@ import io.upm.runtime.backup.ScheduleRules;
 import io.upm.runtime.kube.CanonicalJson;
 import io.upm.runtime.validation.CronTimes;
 import io.upm.spi.Problem;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ public record CloneSpecRules(Clone resource) {
     if (spec.until() != null && TypedTime.parse(spec.until().strip()).isEmpty()) {
       problems.add(new Problem("spec.until", spec.until(), TypedTime.advice(spec.until())));
     }
-    if (spec.expiresAfter() != null && lifetime().isEmpty()) {
+    if (spec.expiresAfter() != null && ClonePlanner.parseLifetime(spec.expiresAfter()).isEmpty()) {
       problems.add(
           new Problem(
               "spec.expiresAfter",
@@ -71,10 +70,6 @@ public record CloneSpecRules(Clone resource) {
     return problems;
   }
 
-  Optional<Instant> expiry() {
-    return lifetime().map(Instant.parse(resource.getMetadata().getCreationTimestamp())::plus);
-  }
-
   Optional<Instant> refreshAfter(Instant last) {
     return Optional.ofNullable(resource.getSpec().refreshSchedule())
         .filter(cron -> ScheduleRules.checkCron(cron, zone(), last).isEmpty())
@@ -95,11 +90,6 @@ public record CloneSpecRules(Clone resource) {
                 .map(value -> Objects.toString(value, ""))
                 .toList())
         .substring(0, 16);
-  }
-
-  private Optional<Duration> lifetime() {
-    return Optional.ofNullable(resource.getSpec().expiresAfter())
-        .flatMap(ClonePlanner::parseLifetime);
   }
 
   private String zone() {

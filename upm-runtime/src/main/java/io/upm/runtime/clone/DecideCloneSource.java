@@ -70,7 +70,7 @@ record DecideCloneSource(
         && spec().mask() == null
         && !source.isMasked()) {
       return run.fail(
-          "This clone has masked data, and %s no longer has. Create another clone."
+          "This clone has masked data, but %s is not masked. Create another clone."
               .formatted(source.name()));
     }
     Optional<String> noSnapshots = whyNoSnapshots();

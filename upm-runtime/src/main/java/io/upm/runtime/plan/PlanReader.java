@@ -111,12 +111,13 @@ public final class PlanReader {
             .toList();
     Optional<Engine> engine = plugins.findOrActive(type, desired.getSpec().pluginVersion());
     var references = new SetReferences(client, planned);
+    ObservedSet.Topology topology = topology(snapshot, name, desired.getSpec().units());
     DefaultsStatus defaults =
         SetDefaulting.choose(
             desired,
             engine,
             units,
-            topology(snapshot, name, desired.getSpec().units()).state(),
+            topology.state(),
             () -> references.defaultsOfRetainedVolume(desired, engine));
     defaults = references.withStoreIdentity(desired, defaults, units);
     defaults =
@@ -142,7 +143,7 @@ public final class PlanReader {
                 .toList(),
             AddOnDecision.View.NONE,
             referenced,
-            topology(snapshot, name, desired.getSpec().units()),
+            topology,
             List.of(),
             Instant.now(),
             defaults);

@@ -32,6 +32,13 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
         .filter(Duration::isPositive);
   }
 
+  /** Returns when a clone expires. Its status has a new expiry only a moment later. */
+  public static Optional<Instant> expiryOf(Clone clone) {
+    return Optional.ofNullable(clone.getSpec().expiresAfter())
+        .flatMap(ClonePlanner::parseLifetime)
+        .map(Instant.parse(clone.getMetadata().getCreationTimestamp())::plus);
+  }
+
   /** Says what to write instead of a text that {@link #parseLifetime} refuses. */
   public static String lifetimeAdvice(String text) {
     return TypedDuration.advice(text, "a duration such as 90m, 12h or 3d");
@@ -59,7 +66,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
       if (spec.mask() == null && findMasked(spec.unitSet()).isEmpty()) {
         plan.risk(
             Risk.Kind.WIDENS_ACCESS,
-            "The clone is not masked, so whoever may connect to it can read all data of %s."
+            "The clone is not masked, so any user with access to it can read all data of %s."
                 .formatted(spec.unitSet()));
       }
     }

@@ -131,4 +131,15 @@ public record RestoreSource(
                     .filter(later -> later.wasCreatedAfter(base.time()))
                     .isPresent());
   }
+
+  /** Returns the source that is a snapshot alone, and needs no bucket. */
+  public static RestoreSource ofSnapshot(
+      String namespace, String set, StoredBackup snapshot, Optional<UnitSet> live) {
+    return new RestoreSource(
+        new StoredSet(namespace, set, List.of(snapshot), /* logArchive= */ false),
+        new RestoreChoice(snapshot, /* until= */ ""),
+        /* bucket= */ Optional.empty(),
+        live,
+        /* omittedByLogs= */ Optional.empty());
+  }
 }

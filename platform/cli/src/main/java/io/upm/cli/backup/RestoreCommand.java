@@ -344,12 +344,11 @@ public final class RestoreCommand implements Callable<Integer> {
     Optional<ObjectNode> given = Optional.ofNullable(file).map(RestoreCommand::readUnitSet);
     return new RestorePlanner(
         target,
-        new RestoreSource(
-            new StoredSet(cluster.namespace(), set, List.of(base), /* logArchive= */ false),
-            new RestoreChoice(base, /* until= */ ""),
-            /* bucket= */ Optional.empty(),
-            cluster.find(UnitSet.class, set).filter(_ -> !set.equals(name)),
-            /* omittedByLogs= */ Optional.empty()),
+        RestoreSource.ofSnapshot(
+            cluster.namespace(),
+            set,
+            base,
+            cluster.find(UnitSet.class, set).filter(_ -> !set.equals(name))),
         request(/* store= */ "", given, RestorePlanner.Target.EXACT),
         given.isPresent()
             ? Optional.empty()

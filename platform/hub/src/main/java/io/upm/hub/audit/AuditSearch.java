@@ -78,15 +78,13 @@ final class AuditSearch {
         .flatMap(word -> Stream.of(word.split("/", -1)))
         .filter(word -> !word.isEmpty())
         .forEach(word -> search.requireWord(word, SearchedTime.parse(word, () -> zone(call))));
-    if (time(call, "from")
-        .filter(from -> time(call, "until").filter(from::isAfter).isPresent())
-        .isPresent()) {
+    Optional<Instant> from = time(call, "from");
+    Optional<Instant> until = time(call, "until");
+    if (from.isPresent() && until.filter(from.get()::isAfter).isPresent()) {
       throw ApiProblem.invalid("until", "It is before the start of the period.");
     }
-    time(call, "from")
-        .ifPresent(from -> search.require("i.logged_at >= ?", List.of(from.toEpochMilli())));
-    time(call, "until")
-        .ifPresent(until -> search.require("i.logged_at < ?", List.of(until.toEpochMilli())));
+    from.ifPresent(time -> search.require("i.logged_at >= ?", List.of(time.toEpochMilli())));
+    until.ifPresent(time -> search.require("i.logged_at < ?", List.of(time.toEpochMilli())));
     return search;
   }
 

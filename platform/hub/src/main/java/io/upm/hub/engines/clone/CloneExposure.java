@@ -16,7 +16,7 @@ import java.util.Optional;
  * Decides whether a copy needs the rights and approvals of a restore. It does no I/O.
  *
  * <p>The requester writes the script, and UPM can't tell one that masks from {@code SELECT 1}. So a
- * script never lowers what a request needs. Only a copy that shows nobody more than an earlier
+ * script never lowers what a request needs. Only a copy that exposes no more than an earlier
  * request has allowed needs less.
  */
 enum CloneExposure {
@@ -81,7 +81,7 @@ enum CloneExposure {
         ? change
         : change.risking(
             Risk.Kind.WIDENS_ACCESS,
-            "Whoever may connect to %s can read all of the source's data that no script removes. UPM doesn't check what a script leaves."
+            "Any user with access to %s can read all of the source's data that no script removes. UPM doesn't check what a script leaves."
                 .formatted(name));
   }
 }

@@ -61,7 +61,7 @@ public record CloneItem(
             .orElse(null),
         spec.until(),
         spec.refresh(),
-        expiryOf(clone).orElse(null),
+        ClonePlanner.expiryOf(clone).orElse(null),
         spec.refreshSchedule(),
         spec.timeZone(),
         status.map(CloneStatus::nextRefreshTime).orElse(null),
@@ -76,12 +76,5 @@ public record CloneItem(
         () ->
             ObjectVersion.fieldsOf(
                 of(clone), "maskDigest", "until", "refresh", "expires", "refreshSchedule"));
-  }
-
-  /** It comes from the spec, because the status has a new expiry only a moment later. */
-  static Optional<Instant> expiryOf(Clone clone) {
-    return Optional.ofNullable(clone.getSpec().expiresAfter())
-        .flatMap(ClonePlanner::parseLifetime)
-        .map(Instant.parse(clone.getMetadata().getCreationTimestamp())::plus);
   }
 }

@@ -148,7 +148,7 @@ public record CloneRoutes(RequestedSet.Finder sets) {
             .duration("expiresIn")
             .orElseThrow(() -> fields.missing("expiresIn"));
     String typed = fields.requiredText("expiresIn");
-    Optional<Instant> current = CloneItem.expiryOf(clone.resource());
+    Optional<Instant> current = ClonePlanner.expiryOf(clone.resource());
     boolean isEarlier = current.map(planner.now().plus(remaining)::isBefore).orElse(true);
     PlannedChange change =
         new PlannedChange(

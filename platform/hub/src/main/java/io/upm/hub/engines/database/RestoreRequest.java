@@ -164,13 +164,7 @@ public final class RestoreRequest {
                     "backup",
                     "Snapshot %s is not complete, has failed or is being deleted."
                         .formatted(backup)));
-    var source =
-        new RestoreSource(
-            new StoredSet(project, from, List.of(base), /* logArchive= */ false),
-            new RestoreChoice(base, /* until= */ ""),
-            /* bucket= */ Optional.empty(),
-            backups.live(),
-            /* omittedByLogs= */ Optional.empty());
+    var source = RestoreSource.ofSnapshot(project, from, base, backups.live());
     String store =
         backups.live().map(set -> set.getSpec().backup()).map(SetBackupSpec::store).orElse("");
     return describe(source, store, Optional.of(copiesDeclared()));
