@@ -14,7 +14,7 @@ public record TargetSession(
     @JsonPropertyDescription("The session, as the first column of upm top shows it.")
         @NotNull
         @Pattern(
-            regexp = "\\w[\\w:.-]{0,127}(@[\\w:.+-]{1,64})?",
+            regexp = "[\\w:.-]{1,128}(@[\\w:.+-]{1,64})?",
             message = "an id from the first column of upm top")
         String session) {
   /** Returns the first part. */
