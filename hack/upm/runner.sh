@@ -132,7 +132,7 @@ run_suite() {
     upgrade) checks "$REPO/hack/upm/check-upgrade" "${PREVIOUS_RELEASES[@]/#/$UPM_CACHE/bin/upm-}" ;;
     pages) checks "$REPO/hack/upm/check-pages" ;;
     chart) checks "$REPO/charts/check" ;;
-    cluster) checks "$REPO/hack/cluster/cluster" smoke ;;
+    cluster) go_tests hack/cluster/csi; checks "$REPO/hack/cluster/cluster" smoke ;;
     musl) checks "$REPO/images/musl/check" ;;
     gitops) go_tests "${GO_FOLDERS[gitops]}" ;;
     console) console_tests ;;

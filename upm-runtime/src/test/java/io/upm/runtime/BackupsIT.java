@@ -18,6 +18,8 @@ import io.upm.api.GrpcCall;
 import io.upm.runtime.testing.SimulatedOperation;
 import io.upm.runtime.topology.NodeFitness;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,8 +76,12 @@ class BackupsIT {
   }
 
   private void reportAsUnfit(String unit) {
-    RunningControllers.NoTopologies.FITNESS.put(
-        scene.cluster().namespace(), Map.of(unit, NodeFitness.UNFIT));
+    // A unit that no topology reports would be an independent one.
+    var fitness = new HashMap<String, NodeFitness>();
+    List.of("trio-0", "trio-1", "trio-2")
+        .forEach(
+            one -> fitness.put(one, one.equals(unit) ? NodeFitness.UNFIT : NodeFitness.CURRENT));
+    RunningControllers.NoTopologies.FITNESS.put(scene.cluster().namespace(), fitness);
   }
 
   @Test

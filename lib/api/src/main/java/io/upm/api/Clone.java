@@ -16,6 +16,9 @@ import java.util.Objects;
 @Plural("clones")
 @AdditionalPrinterColumn(name = "SOURCE", jsonPath = ".spec.unitSet")
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase")
+@AdditionalPrinterColumn(
+    name = "COPIED",
+    jsonPath = ".status.conditions[?(@.type==\"Copied\")].status")
 @AdditionalPrinterColumn(name = "DATA", jsonPath = ".status.data.time")
 @AdditionalPrinterColumn(
     name = "MASKED",

@@ -3,7 +3,9 @@ package io.upm.api;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Plural;
 import io.fabric8.kubernetes.model.annotation.ShortNames;
@@ -121,6 +123,18 @@ public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> imple
   @JsonIgnore
   public boolean isClone() {
     return getMetadata().getLabels().containsKey(Names.LABEL_CLONE);
+  }
+
+  /** Returns the reference to the Clone whose clients this set serves. A staging set has none. */
+  public Optional<OwnerReference> servedClone() {
+    return Owners.controllerOf(this)
+        .filter(owner -> isClone() && owner.getName().equals(getMetadata().getName()));
+  }
+
+  /** Whether this set controls the object, or its Clone does, so that it outlasts a refresh. */
+  public boolean manages(HasMetadata object) {
+    return Owners.controls(this, object)
+        || servedClone().filter(clone -> object.hasOwnerReferenceFor(clone.getUid())).isPresent();
   }
 
   /** Whether it is the copy that an Upgrade has created. */

@@ -96,7 +96,8 @@ public final class Snapshots {
             List.of(),
             List.of(read("database-user.yaml", DatabaseUser.class)),
             readAll("calls.yaml", GrpcCall.class),
-            stores));
+            stores,
+            Optional.empty()));
   }
 
   public static Snapshot withBackup(Snapshot snapshot, Backup backup) {
@@ -108,7 +109,14 @@ public final class Snapshots {
         snapshot.services(),
         snapshot.slices(),
         snapshot.warnings(),
-        new RelatedObjects(List.of(backup), List.of(), List.of(), List.of(), List.of(), List.of()));
+        new RelatedObjects(
+            List.of(backup),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty()));
   }
 
   public static Snapshot external() {

@@ -96,8 +96,12 @@ class CloneApiIT extends WithFreshRecording {
       assertThat(needsApproval(DEV + "/refresh", Map.of("mask", "SELECT 1"))).isTrue();
       assertThat(needsApproval(DEV + "/refresh", Map.of("until", past))).isTrue();
       assertThat(needsApproval(CLONES + "/orders-qa/refresh", Map.of())).isTrue();
-      assertThat(needsApproval(CLONES, Map.of("name", "mine", "from", "dev", "backup", "old")))
-          .isTrue();
+      var ofBackup = Map.of("name", "mine", "from", "dev", "backup", "old");
+      assertThat(owner.post(CLONES + "?dryRun=true", ofBackup).invalidField()).isEqualTo("backup");
+      server.apply(
+          "/apis/upm.syntropycloud.io/v1alpha1/namespaces/shop/backups/old",
+          "{apiVersion: upm.syntropycloud.io/v1alpha1, kind: Backup, metadata: {name: old}, spec: {unitSet: dev, type: postgresql, action: volume-snapshot}}");
+      assertThat(needsApproval(CLONES, ofBackup)).isTrue();
       assertThat(
               needsApproval(
                   CLONES,

@@ -295,7 +295,8 @@ final class CoverageReport {
 
   private Optional<RecoveryWindow> window() {
     var related =
-        new RelatedObjects(backups, List.of(), List.of(), List.of(), List.of(), List.of());
+        new RelatedObjects(
+            backups, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
     return new Snapshot(
             Optional.of(set),
             view.units(),

@@ -210,12 +210,19 @@ record CloneLifecycle(Clone resource, Optional<UnitSet> set, Instant now) {
   }
 
   /**
-   * It counts from the end of an attempt, so that a slow one is not followed by the next at once.
+   * Only a time that the status has announced can be due. So a new schedule doesn't discard the
+   * clone's changes at once, and a slow attempt is not followed by the next.
    */
   private Optional<Instant> nextRefresh(Attempt attempt) {
-    return attempt.step() == Step.DONE
-        ? rules().refreshAfter(Instant.parse(attempt.since()))
-        : Optional.empty();
+    if (attempt.step() != Step.DONE) {
+      return Optional.empty();
+    }
+    return last()
+        .map(CloneStatus::nextRefreshTime)
+        .map(Instant::parse)
+        .filter(time -> !time.isAfter(now) && rules().check(now).isEmpty())
+        .filter(time -> rules().refreshAfter(time.minusSeconds(1)).equals(Optional.of(time)))
+        .or(() -> rules().refreshAfter(now));
   }
 
   private Optional<CloneStatus> last() {

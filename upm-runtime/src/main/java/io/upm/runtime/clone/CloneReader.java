@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
@@ -241,9 +242,8 @@ final class CloneReader {
 
   /** Returns the source, if this namespace may copy it. */
   private Optional<UnitSet> sourceSet() {
-    return NamespaceReader.ifReadable(
-            () -> source.find(UnitSet.class, resource.getSpec().unitSet()))
-        .flatMap(found -> found)
+    return source
+        .findIfReadable(UnitSet.class, resource.getSpec().unitSet())
         .filter(set ->
             !resource.crossesNamespaces() || CloneSource.allows(cloneOf(set), own.namespace()));
   }
@@ -286,7 +286,7 @@ final class CloneReader {
   /** Returns the writes that delete what a clone keeps across refreshes, other than its Secrets. */
   List<Write> keptObjects() {
     Map<String, String> labels = new CloneObjects(resource, /* attempt= */ 0).labels();
-    return Stream.of(Database.class, DatabaseUser.class, VolumeSnapshot.class)
+    return Stream.of(Database.class, DatabaseUser.class, VolumeSnapshot.class, Service.class)
         .<HasMetadata>flatMap(type -> listIfReadable(own, type, labels).stream())
         .filter(object -> Owners.controls(resource, object))
         .map(object -> new Write(Verb.DELETE, object))

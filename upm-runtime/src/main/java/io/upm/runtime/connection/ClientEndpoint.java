@@ -39,12 +39,13 @@ public record ClientEndpoint(
 
   /**
    * Returns the host that accepts writes. The units of a set without a topology are independent, so
-   * it is the first one, unless they share a Service.
+   * it is the first one, unless they share a Service. A clone has a read-write Service without a
+   * topology.
    */
   public String host() {
     String name = set.getMetadata().getName();
     String namespace = set.getMetadata().getNamespace();
-    boolean independent = set.getSpec().topology() == null;
+    boolean independent = set.getSpec().topology() == null && set.servedClone().isEmpty();
     if (independent && !sharedService) {
       return unitHost(0);
     }

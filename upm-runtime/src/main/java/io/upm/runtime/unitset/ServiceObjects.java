@@ -1,6 +1,7 @@
 package io.upm.runtime.unitset;
 
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -35,6 +36,7 @@ final class ServiceObjects {
       SetPlan plan, List<String> units, ExternalAddresses externalAddresses) {
     var services = new ArrayList<Service>();
     services.add(headless(plan));
+    plan.set().servedClone().ifPresent(clone -> services.add(readWrite(plan, clone)));
     ServiceSpec external = plan.spec().externalService();
     if (external != null) {
       services.add(
@@ -89,6 +91,18 @@ final class ServiceObjects {
         .withSelector(Map.of(Names.LABEL_SET, plan.name()))
         .withPorts(ports(plan.ports()))
         .addAllToPorts(metricsPort(plan))
+        .endSpec()
+        .build();
+  }
+
+  /** A refresh recreates the set, so the Clone owns this Service, and its IP address stays. */
+  private static Service readWrite(SetPlan plan, OwnerReference clone) {
+    return new ServiceBuilder()
+        .withMetadata(
+            metadata(plan, Names.readWriteService(plan.name())).withOwnerReferences(clone).build())
+        .withNewSpec()
+        .withSelector(Map.of(Names.LABEL_SET, plan.name()))
+        .withPorts(ports(plan.ports().stream().filter(Port::client).toList()))
         .endSpec()
         .build();
   }

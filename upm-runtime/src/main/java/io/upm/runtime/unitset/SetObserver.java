@@ -87,10 +87,7 @@ final class SetObserver {
         new ObservedSet.Engines(
             engines.all().stream().map(one -> one.descriptor().engine()).sorted().toList(), engine),
         units,
-        context
-            .getSecondaryResourcesAsStream(Service.class)
-            .filter(service -> Owners.controls(set, service))
-            .toList(),
+        context.getSecondaryResourcesAsStream(Service.class).filter(set::manages).toList(),
         new AddOnDecision.View(addOns.available(), addOns.of(set), domain),
         referenced,
         new ObservedSet.Topology(topology, now.isBefore(firstReconcileTime(now).plus(WARM_UP))),

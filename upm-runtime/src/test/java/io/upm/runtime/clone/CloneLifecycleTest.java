@@ -41,13 +41,24 @@ class CloneLifecycleTest {
 
     setSpec("\"expiresAfter\": \"3d\", \"refreshSchedule\": \"0 2 * * *\"");
     assertThat(lifecycle().run()).isEmpty();
-    assertThat(lifecycle().idle().nextRefreshTime()).isEqualTo("2026-11-22T02:00:00Z");
+    resource.setStatus(lifecycle().idle());
+    assertThat(resource.getStatus().nextRefreshTime()).isEqualTo("2026-11-22T02:00:00Z");
 
     now = Instant.parse("2026-11-22T02:00:00Z");
     assertThat(lifecycle().run().orElseThrow().attempt().number()).isEqualTo(2);
 
     setSpec("\"refresh\": \"again\"");
     assertThat(lifecycle().run()).isPresent();
+  }
+
+  @Test
+  void newScheduleOfAnOldCloneCountsFromNow() {
+    becomeReady();
+    now = CREATED.plus(Duration.ofDays(3));
+    setSpec("\"refreshSchedule\": \"@daily\"");
+
+    assertThat(lifecycle().run()).isEmpty();
+    assertThat(lifecycle().idle().nextRefreshTime()).isEqualTo("2026-11-25T00:00:00Z");
   }
 
   @Test

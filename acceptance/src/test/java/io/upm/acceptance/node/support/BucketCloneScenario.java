@@ -37,6 +37,9 @@ public abstract class BucketCloneScenario {
       cluster.awaitReady("orders", 1);
       var tool = new Tool(cluster.namespace);
       write("orders", 1);
+      assertThat(tool.runInProcess("clone", "orders", "dev", "--backup", "noon").expect(1).err())
+          .contains("--backup: orders has no Backup noon");
+      assertThat(tool.runInProcess("clone").out()).contains("no clones");
 
       assertThat(tool.runInProcess("clone", "orders", "dev").expect(0).out())
           .contains("from the bucket", "takes no snapshots");

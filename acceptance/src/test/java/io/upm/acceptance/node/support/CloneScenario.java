@@ -3,6 +3,7 @@ package io.upm.acceptance.node.support;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.upm.api.CloneStatus;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,11 +37,15 @@ public abstract class CloneScenario {
         assertThat(set.filesWith("dev", set.source.site.password())).isEmpty();
 
         Map<String, String> secret = connectionSecret(set);
+        String address = serviceAddress(set);
         set.sql("dev", "CREATE TABLE migrated (id int PRIMARY KEY)");
         before = writer.acknowledgedAfter(0);
         set.upm("clone", "--refresh", "dev").expect(0);
         assertHasRows(set, before);
         assertThat(connectionSecret(set)).isEqualTo(secret);
+        assertThat(serviceAddress(set)).isEqualTo(address);
+        assertThat(GrowthScenario.secret(set.cluster, "dev-admin-connection", "host"))
+            .startsWith("dev-readwrite.");
         assertHasOwnLogins(set);
         set.sql("dev", "CREATE TABLE migrated (id int PRIMARY KEY)");
         assertThat(writer.errors()).isEmpty();
@@ -55,6 +60,12 @@ public abstract class CloneScenario {
       set.awaitCleanup();
       assertKeepsItsDataAtARestart(set);
 
+      assertThat(set.upm("clone", "--refresh", "orders").expect(3).err())
+          .contains("its clones: dev");
+      set.upm("clone", "dev", "--refresh-schedule", "@yearly").expect(0);
+      set.cluster.await("the schedule", () -> set.status("dev").nextRefreshTime() != null);
+      set.upm("clone", "dev", "--refresh-schedule", "never").expect(0);
+      set.cluster.await("its removal", () -> set.status("dev").nextRefreshTime() == null);
       set.upm("clone", "dev", "--expires", "1s").expect(0);
       set.cluster.await(
           "the expiry",
@@ -66,7 +77,9 @@ public abstract class CloneScenario {
                           .inNamespace(set.cluster.namespace)
                           .withName("dev-0-data")
                           .get()
-                      == null);
+                      == null
+                  && service(set) == null);
+      assertThat(set.upm("status", "dev").expect(3).err()).contains("Clone dev is expired");
     }
   }
 
@@ -124,6 +137,8 @@ public abstract class CloneScenario {
           .contains("has kept its data", "Later refreshes use this script too");
       assertThat(set.sql("dev", "SELECT email FROM customers WHERE id = 1"))
           .containsExactly("changed");
+      assertThat(set.upm("status", "dev").expect(1).out())
+          .contains("The refresh has failed", "dev-readwrite");
 
       assertThat(
               CustomerSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine")
@@ -190,7 +205,7 @@ public abstract class CloneScenario {
   private static void assertHasRows(CustomerSet set, Set<Long> acknowledged) throws IOException {
     assertThat(
             NumberedWriter.missing(
-                set.source.site.ledgerOf("dev", set.cluster.podAddress("dev-0")), acknowledged))
+                set.source.site.ledgerOf("dev", serviceAddress(set)), acknowledged))
         .isEmpty();
   }
 
@@ -210,6 +225,19 @@ public abstract class CloneScenario {
   private static void assertKeepsItsDataAtARestart(CustomerSet set) {
     set.upm("restart", "dev", "--yes").expect(0);
     assertThat(set.sql("dev", "SELECT count(*) FROM migrated")).containsExactly("0");
+  }
+
+  private static String serviceAddress(CustomerSet set) {
+    return service(set).getSpec().getClusterIP();
+  }
+
+  private static Service service(CustomerSet set) {
+    return set.cluster
+        .client
+        .services()
+        .inNamespace(set.cluster.namespace)
+        .withName("dev-readwrite")
+        .get();
   }
 
   private static Map<String, String> connectionSecret(CustomerSet set) {

@@ -8,6 +8,7 @@ import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.Upgrade;
 import io.upm.operations.ViewException;
+import io.upm.operations.planner.NamespaceReader;
 import io.upm.operations.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -56,10 +57,10 @@ public final class TargetReader {
             ? null
             : client.resources(Unit.class).inNamespace(namespace).withName(name).get();
     if (unit == null) {
-      throw ViewException.notFound(
-          SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit",
-          name,
-          namespace);
+      throw new NamespaceReader(client, namespace)
+          .missingSet(
+              SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit",
+              name);
     }
     return ofUnit(unit);
   }

@@ -2,18 +2,23 @@ package io.upm.operations.planner;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Backup;
 import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
 import io.upm.api.CloneStatus;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.operations.ViewException;
+import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.plan.Risk;
 import io.upm.records.time.TypedDuration;
 import io.upm.records.time.TypedTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the creation, the refresh and the expiry of a Clone. The runtime chooses between a snapshot
@@ -41,7 +46,10 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
 
   /** Says what to write instead of a text that {@link #parseLifetime} refuses. */
   public static String lifetimeAdvice(String text) {
-    return TypedDuration.advice(text, "a duration such as 90m, 12h or 3d");
+    String forms = "a duration such as 90m, 12h or 3d";
+    return text.strip().matches("\\d{4}-\\d.*")
+        ? "it is a date; use " + forms
+        : TypedDuration.advice(text, forms);
   }
 
   /**
@@ -62,7 +70,8 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     requireFreeName(name, existing);
     existing.map(ObjectWrite::delete).ifPresent(plan::write);
     if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
-      cluster.require(UnitSet.class, spec.unitSet());
+      requireSource(
+          cluster.require(UnitSet.class, spec.unitSet()), spec.until(), spec.backup(), spec.via());
       if (spec.mask() == null && findMasked(spec.unitSet()).isEmpty()) {
         plan.risk(
             Risk.Kind.WIDENS_ACCESS,
@@ -81,6 +90,81 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     clone.getMetadata().setNamespace(cluster.namespace());
     clone.setSpec(spec);
     return plan.write(ObjectWrite.create(Clone.class, clone));
+  }
+
+  /**
+   * A choice that the source can't satisfy.
+   *
+   * @param field its name in the spec, which is also that of the tool's option
+   */
+  public record Obstacle(String field, String message) {}
+
+  /** Returns why a source can't be copied in this way, as far as that shows without an attempt. */
+  public Optional<Obstacle> findObstacle(
+      UnitSet source,
+      @Nullable String until,
+      @Nullable String backup,
+      CloneSpec.@Nullable Method via) {
+    String name = source.getMetadata().getName();
+    if (backup != null
+        && cluster
+            .find(Backup.class, backup)
+            .filter(one -> CatalogCodec.setOf(one).equals(name))
+            .isEmpty()) {
+      return Optional.of(new Obstacle("backup", "%s has no Backup %s.".formatted(name, backup)));
+    }
+    if (source.getSpec().backup() != null) {
+      return Optional.empty();
+    }
+    if (until != null) {
+      return Optional.of(
+          new Obstacle(
+              "until",
+              "%s has no scheduled backups, whose logs a clone of an earlier time needs."
+                  .formatted(name)));
+    }
+    return Optional.of(
+            new Obstacle(
+                "via",
+                "%s has no scheduled backups, so the bucket has nothing to restore."
+                    .formatted(name)))
+        .filter(_ -> via == CloneSpec.Method.BUCKET && backup == null);
+  }
+
+  private void requireSource(
+      UnitSet source,
+      @Nullable String until,
+      @Nullable String backup,
+      CloneSpec.@Nullable Method via) {
+    findObstacle(source, until, backup, via)
+        .ifPresent(obstacle -> {
+          throw ViewException.ofOption(
+              ViewException.Kind.REFUSED, "--" + obstacle.field(), obstacle.message());
+        });
+  }
+
+  /**
+   * Returns the Clone of this name.
+   *
+   * @throws ViewException if there is none. For a source's name, the message lists its clones
+   */
+  public Clone require(String name) {
+    return cluster
+        .find(Clone.class, name)
+        .orElseThrow(() -> {
+          List<String> clones =
+              cluster.list(Clone.class, Map.of()).stream()
+                  .filter(one -> !one.crossesNamespaces() && one.getSpec().unitSet().equals(name))
+                  .map(one -> one.getMetadata().getName())
+                  .toList();
+          return new ViewException(
+              ViewException.Kind.NOT_FOUND,
+              clones.isEmpty()
+                  ? "Namespace %s has no Clone %s. To list its clones, run: upm clone -n %1$s"
+                      .formatted(cluster.namespace(), name)
+                  : "%s is a source, and not a clone. Name one of its clones: %s"
+                      .formatted(name, String.join(", ", clones)));
+        });
   }
 
   /** Whether a script masks a clone's data, in the clone itself or in its source. */
@@ -158,6 +242,12 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
           "Clone %s has had unmasked data, so it can't get a script. Create another clone."
               .formatted(name));
     }
+    if (until.isPresent() && !clone.crossesNamespaces()) {
+      cluster
+          .find(UnitSet.class, clone.getSpec().unitSet())
+          .ifPresent(source ->
+              requireSource(source, until.get(), /* backup= */ null, clone.getSpec().via()));
+    }
     ObjectNode patch = patch(clone);
     ObjectNode spec =
         patch
@@ -192,6 +282,20 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     return new OperationPlan().write(ObjectWrite.merge(clone, patch));
   }
 
+  /**
+   * Plans a change of a clone's refresh schedule, which doesn't replace its data now.
+   *
+   * @param cron empty to remove the schedule
+   * @param timeZone empty to keep the clone's
+   */
+  public OperationPlan reschedule(Clone clone, Optional<String> cron, Optional<String> timeZone) {
+    requireUnexpired(clone);
+    ObjectNode patch = patch(clone);
+    ObjectNode spec = patch.putObject("spec").put("refreshSchedule", cron.orElse(null));
+    timeZone.ifPresent(zone -> spec.put("timeZone", zone));
+    return new OperationPlan().write(ObjectWrite.merge(clone, patch));
+  }
+
   /** Plans the deletion of a clone with its set and its volumes. */
   public OperationPlan delete(Clone clone) {
     var plan = new OperationPlan().write(ObjectWrite.delete(clone));
@@ -208,8 +312,16 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
   private static String requireUnexpired(Clone clone) {
     String name = clone.getMetadata().getName();
     if (clone.getStatus() != null && clone.getStatus().phase() == CloneStatus.Phase.EXPIRED) {
-      throw new ViewException(
-          ViewException.Kind.REFUSED, "Clone %s has expired. Create it again.".formatted(name));
+      throw ViewException.withCommand(
+          ViewException.Kind.REFUSED,
+          "Clone %s has expired. Create it again.".formatted(name),
+          "To do so, run: upm clone %s%s %s -n %s%s"
+              .formatted(
+                  clone.crossesNamespaces() ? clone.sourceNamespace() + "/" : "",
+                  clone.getSpec().unitSet(),
+                  name,
+                  clone.getMetadata().getNamespace(),
+                  clone.getSpec().mask() == null ? "" : " --mask FILE"));
     }
     return name;
   }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.BackupStoreSpec;
+import io.upm.api.Clone;
 import io.upm.api.Names;
 import io.upm.api.ProvisionSpec;
 import io.upm.operations.ViewException;
@@ -14,6 +15,7 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,6 +30,26 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
     return Optional.of(name)
         .filter(_ -> name.matches("[a-z0-9][-a-z0-9.]*"))
         .map(_ -> client.resources(type).inNamespace(namespace).withName(name).get());
+  }
+
+  /** Returns empty also if the user may not read it, or its CRD is missing. */
+  public <T extends HasMetadata> Optional<T> findIfReadable(Class<T> type, String name) {
+    return ifReadable(() -> find(type, name)).flatMap(found -> found);
+  }
+
+  /**
+   * Returns the refusal for a UnitSet that doesn't exist. A Clone of its name says why it has none.
+   */
+  public ViewException missingSet(String what, String name) {
+    return findIfReadable(Clone.class, name)
+        .map(Clone::getStatus)
+        .map(status ->
+            new ViewException(
+                ViewException.Kind.NOT_FOUND,
+                "Clone %s is %s, and has no server: %s"
+                    .formatted(
+                        name, status.phase().name().toLowerCase(Locale.ROOT), status.message())))
+        .orElseGet(() -> ViewException.notFound(what, name, namespace));
   }
 
   public <T extends HasMetadata> T require(Class<T> type, String name) {

@@ -10,6 +10,7 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupSpec;
 import io.upm.api.BackupStore;
+import io.upm.api.Clone;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -23,6 +24,7 @@ import io.upm.operations.RelatedObjects;
 import io.upm.operations.Snapshot;
 import io.upm.operations.catalog.DataOrigin;
 import io.upm.operations.identity.Namesakes;
+import io.upm.operations.planner.NamespaceReader;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,7 +143,10 @@ public final class ClusterReader {
             .filter(call -> isAmong(units, call.getSpec().targetUnit()))
             .filter(call -> since.filter(time -> endedBefore(call, time)).isEmpty())
             .toList(),
-        storesOf(namespace, schedules.getOrDefault(true, List.of())));
+        storesOf(namespace, schedules.getOrDefault(true, List.of())),
+        set.flatMap(UnitSet::servedClone)
+            .flatMap(
+                _ -> new NamespaceReader(client, namespace).findIfReadable(Clone.class, name)));
   }
 
   /**

@@ -45,7 +45,8 @@ public final class ServiceRows {
 
   private boolean isOwned(Service service) {
     return service.getMetadata().getOwnerReferences().stream()
-        .anyMatch(reference -> owners.contains(reference.getUid()));
+            .anyMatch(reference -> owners.contains(reference.getUid()))
+        || snapshot.set().filter(set -> set.manages(service)).isPresent();
   }
 
   private static int rank(ServiceRow row) {

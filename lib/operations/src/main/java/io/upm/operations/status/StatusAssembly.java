@@ -88,7 +88,8 @@ public final class StatusAssembly {
             ? Stream.of(
                     concerns().stream(),
                     UnsafeDefaultConcerns.of(snapshot),
-                    OmittedRowsConcern.of(snapshot).stream())
+                    OmittedRowsConcern.of(snapshot).stream(),
+                    FailedRefreshConcern.of(snapshot).stream())
                 .flatMap(each -> each)
                 .toList()
             : concernsWhileStopped(),

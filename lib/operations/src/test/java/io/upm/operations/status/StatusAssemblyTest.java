@@ -375,7 +375,14 @@ class StatusAssemblyTest {
 
     Snapshot well = Snapshots.healthy();
     var related =
-        new RelatedObjects(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(store));
+        new RelatedObjects(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(store),
+            Optional.empty());
 
     StatusView view =
         StatusAssembly.assemble(

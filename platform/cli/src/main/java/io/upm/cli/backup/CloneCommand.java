@@ -51,14 +51,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class CloneCommand extends BaseCommand {
   private static final List<String> CREATION_OPTIONS =
-      List.of(
-          "--backup",
-          "--via",
-          "--omit",
-          "--refresh-schedule",
-          "--time-zone",
-          "--allow-namespace",
-          "--dry-run");
+      List.of("--backup", "--via", "--omit", "--allow-namespace", "--dry-run");
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -68,8 +61,7 @@ public final class CloneCommand extends BaseCommand {
       index = "0",
       arity = "0..1",
       paramLabel = "[NAMESPACE/]SOURCE",
-      description =
-          "UnitSet to copy. With --refresh, --delete or only --expires, the name of a clone.")
+      description = "UnitSet to copy. Without NAME, the clone to change.")
   private @Nullable String first;
 
   @Parameters(
@@ -128,7 +120,8 @@ public final class CloneCommand extends BaseCommand {
   @Option(
       names = "--refresh-schedule",
       paramLabel = "CRON",
-      description = "When the clone's data are replaced, such as @daily.")
+      description =
+          "When the clone's data are replaced, such as @daily. \"never\" removes the schedule.")
   private @Nullable String refreshSchedule;
 
   @Option(
@@ -165,7 +158,7 @@ public final class CloneCommand extends BaseCommand {
       } else if (second != null) {
         create(runner, planner.create(second, newSpec(first, mask)), second);
       } else {
-        change(runner, planner, runner.cluster().require(Clone.class, first), mask);
+        change(runner, planner, planner.require(first), mask);
       }
       return ExitCodes.OK;
     }
@@ -179,10 +172,12 @@ public final class CloneCommand extends BaseCommand {
         : CREATION_OPTIONS.stream().anyMatch(isGiven) || (needsData && !refresh)) {
       throw usage();
     }
-    boolean changes = refresh || delete || expires != null;
-    if (second == null
-        && ((first != null) != changes || (delete && (refresh || expires != null)))) {
+    boolean edits = refresh || expires != null || refreshSchedule != null;
+    if (second == null && ((first != null) != (edits || delete) || (delete && edits))) {
       throw usage();
+    }
+    if (timeZone != null && refreshSchedule == null) {
+      throw new CliException(ExitCodes.USAGE, "--time-zone needs --refresh-schedule.");
     }
     if (!allowedNamespaces.isEmpty() && maskFile == null) {
       throw new CliException(
@@ -194,7 +189,7 @@ public final class CloneCommand extends BaseCommand {
   private static CliException usage() {
     return new CliException(
         ExitCodes.USAGE,
-        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --expires or --delete. A refresh may have --until and --mask. For other changes, such as of its schedule, run: kubectl edit clone NAME");
+        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --refresh-schedule, --expires or --delete. A refresh may have --until and --mask. For other changes, run: kubectl edit clone NAME");
   }
 
   private CloneSpec newSpec(String source, Optional<String> mask) {
@@ -210,10 +205,15 @@ public final class CloneCommand extends BaseCommand {
         omit,
         expires,
         /* refresh= */ null,
-        refreshSchedule,
+        schedule().orElse(null),
         timeZone,
         allowedNamespaces,
         /* resources= */ null);
+  }
+
+  private Optional<String> schedule() {
+    return Optional.ofNullable(refreshSchedule)
+        .filter(cron -> !cron.strip().equalsIgnoreCase("never"));
   }
 
   private Optional<Duration> lifetime() {
@@ -257,13 +257,24 @@ public final class CloneCommand extends BaseCommand {
         Optional.of(clone)
             .filter(_ -> refresh)
             .map(_ -> planner.refresh(clone, Optional.ofNullable(until), mask));
-    copy.ifPresent(runner::run);
-    expiry.ifPresent(runner::run);
-    if (refresh) {
+    // Only admission checks a schedule, so it goes first, and its refusal changes nothing.
+    if (refreshSchedule != null) {
+      runner.run(planner.reschedule(clone, schedule(), Optional.ofNullable(timeZone)));
+      runner.print(
+          schedule()
+              .map(cron ->
+                  "Clone %s is refreshed on the schedule %s. Each refresh discards its changes."
+                      .formatted(name, cron))
+              .orElse("Clone %s has no refresh schedule.".formatted(name)));
+    }
+    if (expiry.isPresent()) {
+      runner.run(expiry.get());
+      runner.print("Clone %s expires in %s.".formatted(name, expires));
+    }
+    if (copy.isPresent()) {
+      runner.run(copy.get());
       runner.print("refreshing Clone " + name);
       await(runner, name);
-    } else {
-      runner.print("Clone %s expires in %s.".formatted(name, expires));
     }
   }
 

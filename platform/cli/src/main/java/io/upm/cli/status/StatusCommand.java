@@ -19,9 +19,9 @@ import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
-import io.upm.operations.ViewException;
 import io.upm.operations.fleet.FleetMember;
 import io.upm.operations.fleet.FleetSelection;
+import io.upm.operations.planner.NamespaceReader;
 import io.upm.operations.status.ClusterReader;
 import io.upm.operations.status.CrashLog;
 import io.upm.operations.status.StatusAssembly;
@@ -101,7 +101,8 @@ public final class StatusCommand extends BaseCommand {
       String namespace = connection.namespace(client);
       StatusView view =
           view(client, namespace, object, Instant.now())
-              .orElseThrow(() -> ViewException.notFound("UnitSet or topology", object, namespace));
+              .orElseThrow(() ->
+                  new NamespaceReader(client, namespace).missingSet("UnitSet or topology", object));
       print(view);
       return succeeds(view) ? ExitCodes.OK : ExitCodes.FAILURE;
     }

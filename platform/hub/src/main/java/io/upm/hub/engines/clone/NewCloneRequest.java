@@ -153,12 +153,11 @@ final class NewCloneRequest {
       throw ApiProblem.invalid(
           MaskScripts.FIELD, "The plugin for %s can't mask data.".formatted(engine.displayName()));
     }
-    if (spec.until() != null && set.getSpec().backup() == null) {
-      throw ApiProblem.invalid(
-          "until",
-          "%s has no scheduled backups, whose logs a clone of an earlier time needs."
-              .formatted(spec.unitSet()));
-    }
+    planner
+        .findObstacle(set, spec.until(), spec.backup(), spec.via())
+        .ifPresent(obstacle -> {
+          throw ApiProblem.invalid(obstacle.field(), obstacle.message());
+        });
     return planner.findMasked(spec.unitSet()).map(HasMetadata.class::cast).orElse(set);
   }
 

@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 public record MaskScript(String text) {
   private static final Pattern QUOTED = Pattern.compile("(?s)(['\"`])(.*?)(\\1|$)");
 
+  /** MySQL runs a comment that starts with an exclamation mark. */
+  private static final Pattern NO_STATEMENT =
+      Pattern.compile("(?s)(--|#)[^\\r\\n]*|/\\*(?!!).*?(\\*/|\\z)|[\\s;]");
+
   /**
    * Returns the script in a restore's parameter.
    *
@@ -21,9 +25,17 @@ public record MaskScript(String text) {
     if (parameter != null && !ClonedServer.isClone(instance)) {
       throw PluginException.user("The parameter mask is only for clones. Use: upm clone --mask");
     }
+    return Optional.ofNullable(parameter).map(MaskScript::parse);
+  }
+
+  /** A script without a statement would label the original data as masked. */
+  static MaskScript parse(String text) {
     // Some editors start a file with a byte order mark.
-    return Optional.ofNullable(parameter)
-        .map(script -> new MaskScript(script.replaceFirst("^\uFEFF", "")));
+    String script = text.replaceFirst("^\uFEFF", "");
+    if (NO_STATEMENT.matcher(script).replaceAll("").isEmpty()) {
+      throw PluginException.user("The masking script has only comments, so it would mask nothing.");
+    }
+    return new MaskScript(script);
   }
 
   /**

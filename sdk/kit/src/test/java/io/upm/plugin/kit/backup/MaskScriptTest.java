@@ -1,9 +1,11 @@
 package io.upm.plugin.kit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MaskScriptTest {
   @ParameterizedTest
@@ -24,5 +26,14 @@ class MaskScriptTest {
         .hasMessageContaining(shown)
         .message()
         .doesNotContain("ann", "Brien", "'O");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-- UPDATE users SET email = NULL;", "\uFEFF/* later\n*/ ;\r\n# todo\n"})
+  void scriptWithOnlyCommentsIsRefused(String comments) {
+    assertThatThrownBy(() -> MaskScript.parse(comments)).hasMessageContaining("only comments");
+    assertThat(MaskScript.parse(comments + "\nTRUNCATE users").text())
+        .endsWith("users")
+        .doesNotContain("\uFEFF");
   }
 }
