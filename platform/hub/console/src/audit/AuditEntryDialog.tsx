@@ -7,7 +7,13 @@ import { Facts } from '../shared/Section';
 import { Time } from '../shared/Time';
 import { Message } from '../shared/Message';
 
-export const OUTCOME_COLORS = { succeeded: 'green', failed: 'red', denied: 'orange', started: 'grey' } as const;
+export const OUTCOME_COLORS = {
+  succeeded: 'green',
+  deferred: 'blue',
+  failed: 'red',
+  denied: 'orange',
+  started: 'grey',
+} as const;
 
 export function OutcomeLabel({ outcome }: Pick<AuditEntry, 'outcome'>) {
   const { t } = useTranslation();

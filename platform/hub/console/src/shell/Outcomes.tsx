@@ -5,7 +5,7 @@ import { unfollow, useFollowedChanges, type FollowedChange } from '../shared/fol
 import { useApi } from '../shared/queries';
 import { notify } from '../shared/Toasts';
 
-const VARIANTS = { succeeded: 'success', failed: 'danger', unknown: 'warning' } as const;
+const VARIANTS = { succeeded: 'success', deferred: 'info', failed: 'danger', unknown: 'warning' } as const;
 const QUICK_POLLS = 20;
 
 function Outcome({ change: { id, summary } }: { change: FollowedChange }) {

@@ -2742,7 +2742,8 @@ components:
       properties:
         state:
           type: string
-          enum: [running, succeeded, failed, unknown]
+          enum: [running, succeeded, deferred, failed, unknown]
+          description: deferred means that the spec is saved, and its rollout waits for the maintenance window.
         message: {type: string}
     RiskKind:
       type: string
@@ -4141,11 +4142,12 @@ components:
     Rollout:
       type: object
       description: Whether the changes of a UnitSet have taken effect. A status from before a change never counts.
-      required: [done, failed, held, message, generation, version]
+      required: [done, failed, held, deferred, message, generation, version]
       properties:
         done: {type: boolean, description: 'Nothing is left to do, apart from what is held.'}
         failed: {type: boolean, description: 'The spec was refused, a restore has failed, or the rollout has stopped until the user acts.'}
         held: {type: boolean, description: 'A pause, stopped units or the update strategy keep changes from some units.'}
+        deferred: {type: boolean, description: Some units get their changes only in the maintenance window.}
         message: {type: string}
         generation: {type: integer, format: int64}
         version: {type: string, description: The engine version of the spec.}
@@ -4926,8 +4928,8 @@ components:
         diff: {type: string, description: 'What was requested, without secrets.'}
         outcome:
           type: string
-          enum: [started, succeeded, failed, denied]
-          description: started means that the change is still being carried out, or that its result is not known.
+          enum: [started, succeeded, deferred, failed, denied]
+          description: started means that the change is still being carried out, or that its result is not known. deferred means that its rollout was left to the maintenance window.
         message: {type: string}
         hash: {type: string}
     AuditList:

@@ -42,6 +42,29 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   }
 
   @Test
+  void aChangeThatWaitsForTheMaintenanceWindowHasNotSucceeded() {
+    JsonNode change =
+        owner
+            .post(
+                ORDERS + "/operations",
+                json("{'operation':'resize','parameters':{'memory':'2Gi'}}"))
+            .ok();
+
+    patch(
+        "shop/unitsets/orders/status",
+        """
+        {'status':{'observedGeneration':%s,'conditions':[
+          {'type':'Ready','status':'True','reason':'Ready','message':'','lastTransitionTime':'2027-01-01T00:00:00Z'},
+          {'type':'Progressing','status':'False','reason':'Deferred','message':'orders-0 waits for Sunday','lastTransitionTime':'2027-01-01T00:00:00Z'}]}}
+        """
+            .formatted(stored("shop/unitsets/orders").at("/metadata/generation")));
+
+    eventually(() ->
+        assertHas(owner.get("/me/changes/" + change.path("id")).ok(), "{'state':'deferred'}"));
+    assertHas(entryOf(change), "{'outcome':'deferred'}");
+  }
+
+  @Test
   void aRefusalAdvisesNoCommandOrOption() {
     patch("shop/unitsets/orders", "{'spec':{'deletionProtection':true}}");
     patch("shop/unitsets/reports", "{'spec':{'backup':{'store':'s3'}}}");

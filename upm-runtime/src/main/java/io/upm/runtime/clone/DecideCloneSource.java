@@ -61,10 +61,7 @@ record DecideCloneSource(
   private static final Duration SOURCE_TIMEOUT = Duration.ofMinutes(5);
 
   CloneDecision decide() {
-    Optional<String> obstacle = source.obstacle(spec());
-    if (obstacle.isPresent()) {
-      return run.fail(obstacle.get());
-    }
+
     // Another database may have taken the name of a masked source.
     if (run.data().filter(CopiedData::masked).isPresent()
         && spec().mask() == null
@@ -72,6 +69,10 @@ record DecideCloneSource(
       return run.fail(
           "This clone has masked data, but %s is not masked. Create another clone."
               .formatted(source.name()));
+    }
+    Optional<String> obstacle = source.obstacle(spec());
+    if (obstacle.isPresent()) {
+      return run.fail(obstacle.get());
     }
     Optional<String> noSnapshots = whyNoSnapshots();
     if (noSnapshots.isPresent()

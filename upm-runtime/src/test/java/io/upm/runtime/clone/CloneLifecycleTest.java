@@ -13,6 +13,8 @@ import io.upm.api.CloneStatus.Step;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.UnitSet;
 import io.upm.runtime.backup.TemporarySet;
+import io.upm.runtime.snapshot.SnapshotSupport;
+import io.upm.runtime.testing.AcmeEngine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -132,6 +134,33 @@ class CloneLifecycleTest {
     setSpec("\"allowedNamespaces\": [\"team\"], \"mask\": \"DELETE FROM users\"");
     assertThat(CloneSource.allows(Optional.of(resource), "team")).isTrue();
     assertThat(CloneSource.allows(Optional.of(resource), "other")).isFalse();
+  }
+
+  @Test
+  void maskedCloneIsNotRefreshedFromAnUnmaskedNamesakeOfItsSource() {
+    becomeReady();
+    setSpec("\"refresh\": \"again\"");
+    var namesake =
+        new CloneSource(
+            new UnitSet(),
+            Optional.empty(),
+            new AcmeEngine(),
+            List.of(),
+            List.of(),
+            new SnapshotSupport.Missing("none"));
+
+    CloneDecision decision =
+        new DecideCloneSource(
+                lifecycle().run().orElseThrow(),
+                namesake,
+                /* replacesVolume= */ true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty())
+            .decide();
+
+    assertThat(decision.attempt().failure()).contains("is not masked");
+    assertThat(decision.data()).contains(OLD);
   }
 
   private CloneRun restoringRefresh() {

@@ -34,10 +34,17 @@ import java.util.stream.Stream;
  * @param failed whether waiting is useless until the user acts
  * @param held whether a pause, stopped units, the maintenance window or the update strategy keep
  *     changes from some units
+ * @param deferred whether some units get their changes only in the maintenance window
  * @param version the engine version of the spec
  */
 public record SetRollout(
-    boolean done, boolean failed, boolean held, String message, long generation, String version) {
+    boolean done,
+    boolean failed,
+    boolean held,
+    boolean deferred,
+    String message,
+    long generation,
+    String version) {
   private static final String RESTORE_FAILED = "RestoreFailed";
 
   /** Judges a snapshot that has a UnitSet. */
@@ -53,6 +60,7 @@ public record SetRollout(
         awaited.isEmpty(),
         failure.isPresent(),
         held.isPresent(),
+        WaitingRollout.isDeferred(set),
         awaited
             .or(() -> held)
             .or(() -> pendingRestart(snapshot, set))

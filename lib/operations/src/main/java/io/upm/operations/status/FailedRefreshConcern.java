@@ -3,6 +3,7 @@ package io.upm.operations.status;
 import io.upm.api.CloneStatus;
 import io.upm.api.Conditions;
 import io.upm.operations.Snapshot;
+import io.upm.operations.StatusView.Concern;
 import io.upm.operations.advice.ProblemFinder.Subject;
 import java.util.Optional;
 

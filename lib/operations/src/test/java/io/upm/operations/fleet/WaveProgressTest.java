@@ -21,10 +21,13 @@ class WaveProgressTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final WaveProgress.Limits LIMITS =
       new WaveProgress.Limits(2, Duration.ofMinutes(10), TIMEOUT);
-  private static final SetRollout DONE = new SetRollout(true, false, false, "done", 1, "2");
-  private static final SetRollout ROLLING = new SetRollout(false, false, false, "slow", 1, "2");
-  private static final SetRollout DEFERRED = new SetRollout(true, false, true, "Sunday", 1, "2");
-  private static final SetRollout HALTED = new SetRollout(false, true, false, "exited", 1, "2");
+  private static final SetRollout DONE = new SetRollout(true, false, false, false, "done", 1, "2");
+  private static final SetRollout ROLLING =
+      new SetRollout(false, false, false, false, "slow", 1, "2");
+  private static final SetRollout DEFERRED =
+      new SetRollout(true, false, true, true, "Sunday", 1, "2");
+  private static final SetRollout HALTED =
+      new SetRollout(false, true, false, false, "exited", 1, "2");
   private static final Primaries CALM = primaries("a-0", Set.of("old"), Set.of());
   private static final Optional<Instant> READY = Optional.of(at(-60));
 

@@ -40,6 +40,8 @@ public interface AuditTrail {
       RUNNING,
       @JsonProperty("succeeded")
       SUCCEEDED,
+      @JsonProperty("deferred")
+      DEFERRED,
       @JsonProperty("failed")
       FAILED,
       @JsonProperty("unknown")

@@ -29,6 +29,7 @@ record AuditRow(
     String message) {
   static final String STARTED = "started";
   static final String SUCCEEDED = "succeeded";
+  static final String DEFERRED = "deferred";
   static final String FAILED = "failed";
   static final String DENIED = "denied";
 
@@ -42,6 +43,8 @@ record AuditRow(
           ACCEPTED,
           Outcome.State.SUCCEEDED,
           SUCCEEDED,
+          Outcome.State.DEFERRED,
+          DEFERRED,
           Outcome.State.FAILED,
           FAILED);
 

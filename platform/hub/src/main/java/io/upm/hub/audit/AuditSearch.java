@@ -62,7 +62,12 @@ final class AuditSearch {
           OUTCOME,
           withoutQuotes("c.message"));
   private static final List<String> OUTCOMES =
-      List.of(AuditRow.STARTED, AuditRow.SUCCEEDED, AuditRow.FAILED, AuditRow.DENIED);
+      List.of(
+          AuditRow.STARTED,
+          AuditRow.SUCCEEDED,
+          AuditRow.DEFERRED,
+          AuditRow.FAILED,
+          AuditRow.DENIED);
 
   private final StringBuilder conditions = new StringBuilder();
   private final List<Object> arguments = new ArrayList<>();
@@ -91,8 +96,9 @@ final class AuditSearch {
   static AuditSearch changesMadeTo(String cluster, String project, String object) {
     var search = new AuditSearch();
     search.require(
-        "i.cluster_name = ? AND i.project_name = ? AND i.object_name = ? AND EXISTS (SELECT seq FROM audit_log WHERE completes = i.seq AND outcome IN (?, ?))",
-        List.of(cluster, project, object, AuditRow.SUCCEEDED, AuditRow.ACCEPTED));
+        "i.cluster_name = ? AND i.project_name = ? AND i.object_name = ? AND EXISTS (SELECT seq FROM audit_log WHERE completes = i.seq AND outcome IN (?, ?, ?))",
+        List.of(
+            cluster, project, object, AuditRow.SUCCEEDED, AuditRow.DEFERRED, AuditRow.ACCEPTED));
     return search;
   }
 

@@ -36,7 +36,8 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
         written.stream().anyMatch(WrittenObject::rollsOut)
             ? checkRollout(written, caller)
             : new WrittenObject.Progress(WrittenObject.State.DONE, "The change has taken effect.");
-    if (ofSet.state() != WrittenObject.State.DONE) {
+    if (ofSet.state() != WrittenObject.State.DONE
+        && ofSet.state() != WrittenObject.State.DEFERRED) {
       return ofSet;
     }
     // An object that is done has a message only if it names the user's next step.
@@ -86,18 +87,28 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
 
   /** The change of a proxy is written to its database's UnitSet. */
   private WrittenObject.Progress checkRollout(List<WrittenObject> written, Caller caller) {
-    String set =
+    Optional<String> changed =
         written.stream()
             .filter(object -> object.kind().equals("UnitSet"))
             .map(WrittenObject::name)
-            .findFirst()
-            .orElse(text("object"));
+            .findFirst();
+    String set = changed.orElse(text("object"));
     JsonNode rollout = routes.read(call("GET", "/rollout", Map.of("name", set)), caller);
-    WrittenObject.State unlessFailed =
-        rollout.path("done").asBoolean() ? WrittenObject.State.DONE : WrittenObject.State.WAITING;
     return new WrittenObject.Progress(
-        rollout.path("failed").asBoolean() ? WrittenObject.State.FAILED : unlessFailed,
-        rollout.path("message").asText());
+        stateOf(rollout, changed.isPresent()), rollout.path("message").asText());
+  }
+
+  /** The maintenance window holds back only changes of the spec, and no switchover, for example. */
+  static WrittenObject.State stateOf(JsonNode rollout, boolean changesSpec) {
+    if (rollout.path("failed").asBoolean()) {
+      return WrittenObject.State.FAILED;
+    }
+    if (!rollout.path("done").asBoolean()) {
+      return WrittenObject.State.WAITING;
+    }
+    return changesSpec && rollout.path("deferred").asBoolean()
+        ? WrittenObject.State.DEFERRED
+        : WrittenObject.State.DONE;
   }
 
   StepRoutes.Call call(String method, String belowSet, Map<String, String> parameters) {

@@ -21,7 +21,7 @@ record ChangeFollower(FleetServices services, StepRoutes routes, Run run, String
   RunOutcome checkEffect(Caller caller) {
     WrittenObject.Progress progress = effect().check(caller);
     return switch (progress.state()) {
-      case DONE -> new RunOutcome.Done(progress.message());
+      case DONE, DEFERRED -> new RunOutcome.Done(progress.message());
       case WAITING, RETRIED -> new RunOutcome.Waiting(progress.message());
       case FAILED_REPEATABLY ->
           isLatestApply()

@@ -157,6 +157,7 @@ public final class OutcomeWatcher implements ChangeOutcomes, AutoCloseable {
     String message = new Redaction(List.of()).text(progress.message());
     return switch (progress.state()) {
       case DONE -> new Outcome(Outcome.State.SUCCEEDED, message);
+      case DEFERRED -> new Outcome(Outcome.State.DEFERRED, message);
       case FAILED, FAILED_REPEATABLY -> new Outcome(Outcome.State.FAILED, message);
       case RETRIED -> new Outcome(Outcome.State.FAILED, message + " UPM tries again by itself.");
       case UNKNOWN -> new Outcome(Outcome.State.UNKNOWN, message);

@@ -44,6 +44,8 @@ public record WrittenObject(
   public enum State {
     WAITING,
     DONE,
+    /** The spec is saved, and its rollout waits for the maintenance window. */
+    DEFERRED,
     FAILED,
     /** A backup, a recovery or an action has ended without success, and a new one may succeed. */
     FAILED_REPEATABLY,
