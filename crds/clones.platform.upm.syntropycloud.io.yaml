@@ -20,6 +20,10 @@ spec:
       name: PHASE
       priority: 0
       type: string
+    - jsonPath: ".status.conditions[?(@.type==\"Copied\")].status"
+      name: COPIED
+      priority: 0
+      type: string
     - jsonPath: .status.data.time
       name: DATA
       priority: 0

@@ -53,7 +53,7 @@ measure_pgbackrest() {
   rm -rf "$LOCAL/data"
   sync
   start=$(milliseconds)
-  backrest restore --type=immediate --target-action=promote --target-timeline=current
+  backrest restore --type=immediate --target-action=promote
   local_server start
   local_sql -c 'SELECT FROM rows LIMIT 1' >/dev/null
   echo $(($(milliseconds) - start)) | tee -a "$WORK/pgBackRest, $1 MB" >&2

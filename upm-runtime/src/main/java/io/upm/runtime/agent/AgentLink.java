@@ -75,6 +75,9 @@ final class AgentLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentLink.class);
   private static final Duration INITIAL_DELAY = Duration.ofMillis(100);
 
+  /** A new Pod has its address about a second before its agent listens. */
+  private static final int QUICK_ATTEMPTS = 20;
+
   /** Wait until signalled. */
   private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -141,7 +144,7 @@ final class AgentLink implements AutoCloseable {
 
   private void watchLoop() {
     var backoff = new Backoff(INITIAL_DELAY, dependencies.timing().maxReconnectDelay());
-    while (!closed) {
+    for (long attempt = 1; !closed; attempt++) {
       ManagedChannel channel = null;
       try {
         channel = dependencies.channels().open(unit, target);
@@ -162,7 +165,8 @@ final class AgentLink implements AutoCloseable {
           channel.shutdownNow();
         }
       }
-      if (!sleep(backoff.next())) {
+      boolean isStarting = attempt <= QUICK_ATTEMPTS && view.report().isEmpty();
+      if (!sleep(isStarting ? INITIAL_DELAY : backoff.next())) {
         return;
       }
     }

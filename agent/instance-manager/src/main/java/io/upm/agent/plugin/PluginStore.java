@@ -58,12 +58,12 @@ public final class PluginStore {
   }
 
   /**
-   * Reads and verifies a stored archive.
+   * Reads a stored archive, whose digest the caller must compare.
    *
    * @throws io.upm.host.archive.PluginArchiveException if it is missing or corrupt
    */
   public PluginArchive archive(PluginKey key) {
-    return PluginArchive.read(zip(key.digest()));
+    return PluginArchive.readDelivered(zip(key.digest()));
   }
 
   /** Deletes an archive if it exists. */

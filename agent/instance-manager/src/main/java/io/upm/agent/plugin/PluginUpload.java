@@ -72,7 +72,7 @@ public final class PluginUpload implements AutoCloseable {
     channel.close();
     PluginKey received;
     try {
-      received = PluginArchive.read(file).key();
+      received = PluginArchive.readDelivered(file).key();
     } catch (PluginArchiveException e) {
       throw new IllegalArgumentException(
           "the upload of plugin %s is not a plugin archive: %s".formatted(expected, e.getMessage()),

@@ -66,8 +66,11 @@ final class Prober {
         Optional<ProbeTarget> current = watched.get();
         boolean alive = current.isPresent() && probe(current.get());
         if (alive) {
-          failures = 0;
-          awaitNextProbe(current.orElseThrow());
+          boolean isReady =
+              board.latest().value().probe().filter(last -> last.health().ready()).isPresent();
+          failures = isReady ? 0 : failures + 1;
+          awaitNextProbe(
+              current.orElseThrow(), isReady ? INTERVAL : intervalAfterFailures(failures));
         } else if (current.isPresent()) {
           Thread.sleep(intervalAfterFailures(++failures));
         } else {
@@ -86,7 +89,8 @@ final class Prober {
   }
 
   /** Waits until the next probe is due, or the engine reports a change. */
-  private static void awaitNextProbe(ProbeTarget current) throws InterruptedException {
+  private static void awaitNextProbe(ProbeTarget current, Duration interval)
+      throws InterruptedException {
     long began = System.nanoTime();
     boolean notified;
     try {
@@ -97,12 +101,12 @@ final class Prober {
               .lifecycle()
               .call(
                   "awaitNews",
-                  lifecycle -> lifecycle.awaitNews(current.target().instance(), INTERVAL));
+                  lifecycle -> lifecycle.awaitNews(current.target().instance(), interval));
     } catch (PluginDrainedException | PluginException | PluginFault e) {
       LOG.debug("cannot wait for changes in the engine: {}", e.getMessage());
       notified = false;
     }
-    Duration remaining = (notified ? MIN_INTERVAL : INTERVAL).minusNanos(System.nanoTime() - began);
+    Duration remaining = (notified ? MIN_INTERVAL : interval).minusNanos(System.nanoTime() - began);
     if (remaining.isPositive()) {
       Thread.sleep(remaining);
     }

@@ -3,7 +3,7 @@ package io.upm.host.archive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.util.Enumeration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,21 +58,30 @@ final class ArchiveValidator {
   }
 
   /**
+   * Checks the paths, which needs no decompression.
+   *
    * @throws PluginArchiveException for the first violation
    */
-  void run() throws IOException {
+  void checkEntries() throws IOException {
     if (zip.size() > MAX_ENTRIES) {
       throw rejection("has %d entries, more than %d".formatted(zip.size(), MAX_ENTRIES));
     }
     for (String link : ZipDirectory.entriesThatAreNotFiles(path)) {
       throw rejection("contains \"%s\", which is a link or a special file".formatted(link));
     }
-    for (Enumeration<? extends ZipEntry> all = zip.entries(); all.hasMoreElements(); ) {
-      ZipEntry entry = all.nextElement();
-      checkName(entry.getName());
+    zip.stream().forEach(entry -> checkName(entry.getName()));
+    files.forEach(this::checkParents);
+  }
+
+  /**
+   * Decompresses everything, and checks each class.
+   *
+   * @throws PluginArchiveException for the first violation
+   */
+  void checkContent() throws IOException {
+    for (ZipEntry entry : Collections.list(zip.entries())) {
       inspect(entry);
     }
-    files.forEach(this::checkParents);
   }
 
   private void checkName(String name) {

@@ -51,6 +51,20 @@ public final class PluginArchive {
    * @throws PluginArchiveException with one sentence that says what is wrong
    */
   public static PluginArchive read(Path zip) {
+    return read(zip, /* checksContent= */ true);
+  }
+
+  /**
+   * Reads a zip that the runtime has verified, and doesn't check each class again, which would
+   * delay the start of every Pod. The caller must compare its digest with the runtime's.
+   *
+   * @throws PluginArchiveException with one sentence that says what is wrong
+   */
+  public static PluginArchive readDelivered(Path zip) {
+    return read(zip, /* checksContent= */ false);
+  }
+
+  private static PluginArchive read(Path zip, boolean checksContent) {
     String name = String.valueOf(zip.getFileName());
     try {
       if (!Files.isRegularFile(zip)) {
@@ -62,7 +76,11 @@ public final class PluginArchive {
       }
       String digest = Digests.sha256(zip);
       try (var file = new ZipFile(zip.toFile())) {
-        new ArchiveValidator(name, zip, file).run();
+        var validator = new ArchiveValidator(name, zip, file);
+        validator.checkEntries();
+        if (checksContent) {
+          validator.checkContent();
+        }
         Properties properties = properties(name, file);
         return new PluginArchive(
             new PluginKey(id(name, properties), version(name, properties), digest),

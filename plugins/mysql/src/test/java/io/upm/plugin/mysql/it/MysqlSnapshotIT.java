@@ -107,6 +107,14 @@ class MysqlSnapshotIT {
           .hasMessageContaining(variable + " is 0");
       source.run("SET GLOBAL %s = 1".formatted(variable));
     }
+    source.run("SET GLOBAL innodb_doublewrite = DETECT_ONLY");
+    assertThatThrownBy(() -> SnapshotVolumes.prepare(source))
+        .hasMessageContaining("innodb_doublewrite is DETECT_ONLY");
+    source.run("SET GLOBAL innodb_doublewrite = ON");
+    source.run("ALTER INSTANCE DISABLE INNODB REDO_LOG");
+    assertThatThrownBy(() -> SnapshotVolumes.prepare(source))
+        .hasMessageContaining("the redo log is disabled");
+    source.run("ALTER INSTANCE ENABLE INNODB REDO_LOG");
     source.run("CREATE TABLE shop.old (n INT) ENGINE = MyISAM");
     assertThatThrownBy(() -> SnapshotVolumes.prepare(source))
         .hasMessageContaining("shop.old (MyISAM)");

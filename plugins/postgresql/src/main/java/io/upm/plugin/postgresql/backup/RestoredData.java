@@ -244,8 +244,13 @@ record RestoredData(
                 "--config_file=/dev/null",
                 "--search_path=pg_catalog",
                 "--exit_on_error=on"));
+    // Everything is flushed before it replaces the current data.
     arguments.addAll(
-        List.of("--shared_buffers=16MB", "--huge_pages=off", "--log_min_error_statement=panic"));
+        List.of(
+            "--shared_buffers=16MB",
+            "--huge_pages=off",
+            "--log_min_error_statement=panic",
+            "--fsync=off"));
     Stream.concat(StandbyStart.CAPACITY.keySet().stream(), DATA_SETTINGS.stream())
         .filter(configured::containsKey)
         .forEach(name -> arguments.add("--" + name + "=" + configured.get(name)));
