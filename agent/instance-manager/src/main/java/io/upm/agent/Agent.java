@@ -46,6 +46,7 @@ import io.upm.agent.supervise.PluginProbation;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.supervise.SupervisorDependencies;
 import io.upm.agent.tree.AgentSelfUpgrade;
+import io.upm.host.archive.PluginKey;
 import io.upm.host.document.BackupStoreSettings;
 import io.upm.host.document.InstanceDocument;
 import io.upm.host.plugin.PluginHost;
@@ -220,7 +221,7 @@ public final class Agent implements AutoCloseable {
     }
     Files.createDirectories(settings.files().run());
     var agent = new Agent(settings, identity, mounted, state);
-    agent.startComponents(document);
+    agent.startComponents(document, state);
     return agent;
   }
 
@@ -233,10 +234,15 @@ public final class Agent implements AutoCloseable {
             .orElse(""));
   }
 
-  private void startComponents(Optional<ParsedDocument> document) throws IOException {
+  private void startComponents(Optional<ParsedDocument> document, StateDirectory state)
+      throws IOException {
     documents.recover(document);
     passwords.recover();
     store.open();
+    Optional<PluginKey> desired = documents.current().map(InstanceDocument::plugin);
+    if (desired.isPresent()) {
+      store.takeFrom(new CopiedVolume(state.data()).plugins(), desired.get());
+    }
     operations.recover();
     engineOutput.create();
     engineOutput.start();

@@ -1,10 +1,14 @@
 package io.upm.agent.plugin;
 
 import io.upm.agent.state.DurableFile;
+import io.upm.agent.state.FileTrees;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.PluginKey;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +27,8 @@ public final class PluginStore {
   private static final Logger LOG = LoggerFactory.getLogger(PluginStore.class);
   private static final String KEY_SUFFIX = ".key";
   private static final String PARTIAL_SUFFIX = ".part";
+
+  private static final int CHUNK_BYTES = 64 << 10;
 
   private final Path directory;
 
@@ -55,6 +61,30 @@ public final class PluginStore {
   public PluginUpload receive(PluginKey key) throws IOException {
     return PluginUpload.into(
         Files.createTempFile(directory, key.digest(), PARTIAL_SUFFIX), key, this::store);
+  }
+
+  /**
+   * Takes a plugin from the store of a snapshot's unit, which is faster than its upload, and
+   * deletes that store. The archive is verified like an upload.
+   */
+  public void takeFrom(Path other, PluginKey key) throws IOException {
+    Path zip = new PluginStore(other).zip(key.digest());
+    if (Files.isRegularFile(zip, LinkOption.NOFOLLOW_LINKS)) {
+      try (PluginUpload upload = receive(key);
+          InputStream content = Files.newInputStream(zip)) {
+        for (byte[] chunk = content.readNBytes(CHUNK_BYTES);
+            chunk.length > 0;
+            chunk = content.readNBytes(CHUNK_BYTES)) {
+          upload.write(ByteBuffer.wrap(chunk));
+        }
+        upload.complete();
+      } catch (IllegalArgumentException e) {
+        LOG.warn("ignoring {}: {}", zip, e.getMessage());
+      }
+    }
+    if (Files.exists(other)) {
+      FileTrees.delete(other);
+    }
   }
 
   /**

@@ -4,6 +4,7 @@ import io.upm.host.document.InstanceDocuments;
 import io.upm.spi.capability.SnapshotCapability;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Set;
@@ -24,6 +25,13 @@ public record CopiedVolume(Path root) {
   private static final Set<String> STAYING =
       Set.of(SnapshotCapability.COPY, MARKER, "lost+found", ".snapshot");
 
+  /**
+   * Returns where the other unit's plugin archives are, until the agent has taken what it needs.
+   */
+  public Path plugins() {
+    return root.resolve(SnapshotCapability.COPY).resolve(".upm-plugins");
+  }
+
   /** Does nothing if the volume is this unit's already. It can be repeated after a crash. */
   public void setAside(String snapshotUid) throws IOException {
     Path marker = root.resolve(MARKER);
@@ -35,6 +43,10 @@ public record CopiedVolume(Path root) {
       for (Path entry : entries.toList()) {
         String name = entry.getFileName().toString();
         if (name.equals(InstanceDocuments.STATE_DIRECTORY)) {
+          Path plugins = new StateDirectory(root).plugins();
+          if (Files.isDirectory(plugins, LinkOption.NOFOLLOW_LINKS) && Files.notExists(plugins())) {
+            Files.move(plugins, plugins(), StandardCopyOption.ATOMIC_MOVE);
+          }
           // It has the other unit's passwords.
           FileTrees.delete(entry);
         } else if (!STAYING.contains(name)) {
