@@ -89,7 +89,7 @@ spec:
                 minLength: 1
                 type: string
               refreshSchedule:
-                description: "When its data are replaced by a new copy, in cron format."
+                description: "When its data are replaced by a copy of the present, in cron format."
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -160,7 +160,7 @@ spec:
                         description: "Why the bucket was used, or why the data are not current."
                         type: string
                       time:
-                        description: It has every commit of the source up to this time.
+                        description: It has every commit of the original database up to this time.
                         type: string
                       version:
                         description: Version of the engine.
@@ -216,6 +216,9 @@ spec:
                         minLength: 1
                         type: string
                     type: object
+                  scheduled:
+                    description: "Whether the schedule has started it, so that it ignores until and backup."
+                    type: boolean
                   since:
                     description: When that step began.
                     type: string
@@ -283,7 +286,7 @@ spec:
                     description: "Why the bucket was used, or why the data are not current."
                     type: string
                   time:
-                    description: It has every commit of the source up to this time.
+                    description: It has every commit of the original database up to this time.
                     type: string
                   version:
                     description: Version of the engine.

@@ -51,6 +51,12 @@ test('an owner creates a masked clone from a file, extends it and deletes it', a
   await page.goto(`/databases/local/shop/${name}`);
   await button(clone(name), 'Delete').click();
   await dialog.getByRole('textbox').fill(name);
+  await api('admin', 'PATCH', `${CLONES}/${name}`, { expiresIn: '40d' });
+  await button(dialog, 'Delete').click();
+  await see(dialog.getByRole('button', { name: /Review|Retry|Try again/, disabled: true }));
+  await page.reload();
+  await button(clone(name), 'Delete').click();
+  await dialog.getByRole('textbox').fill(name);
   await checkPage(page, 'database-clone-delete');
   await button(dialog, 'Delete').click();
   await page.waitForURL(/\/databases$/);

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState, type ComponentType } from 'react';
 import { useEngineTranslation } from './terms';
 import { useTranslation } from 'react-i18next';
-import { Navigate, NavLink, useParams } from 'react-router';
+import { Navigate, NavLink, useNavigate, useParams } from 'react-router';
 import { getUnitSet } from '../api';
 import { keys, type UnitSetRef } from '../shared/keys';
 import { PageHeader } from '../shared/PageHeader';
@@ -10,7 +10,7 @@ import { useApi } from '../shared/queries';
 import { Loading, QueryState } from '../shared/QueryState';
 import { BlockedSessions } from './activity/BlockedSessions';
 import { useClone } from './clones/useClone';
-import { DatabaseContext, useDatabase, useOwnEngine, type PageDialog } from './context';
+import { DatabaseContext, useDatabase, useOwnEngine, type CloneChange, type PageDialog } from './context';
 import './database.css';
 import { DatabaseHeader } from './DatabaseHeader';
 import { RemedyAction } from '../shared/remedy';
@@ -33,6 +33,7 @@ const TABS = new Map<string, ComponentType>([
 
 const PageDialogs = lazy(() => import('./PageDialogs'));
 const OwnClone = lazy(() => import('./clones/OwnClone'));
+const CloneDialog = lazy(async () => ({ default: (await import('./clones/dialogs')).CloneDialog }));
 
 export default function DatabasePage() {
   const { cluster = '', project = '', name = '', '*': rest = '' } = useParams();
@@ -45,6 +46,8 @@ export default function DatabasePage() {
 function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
   const { t } = useTranslation('database');
   const [dialog, setDialog] = useState<PageDialog>();
+  const [cloneChange, openClone] = useState<CloneChange>();
+  const navigate = useNavigate();
   const query = useApi(keys.unitSet(path), (signal) => getUnitSet({ path, signal }));
   const gone = query.error && [403, 404].includes(query.error.status);
   // The dialog would open again for a new database with this name.
@@ -55,41 +58,55 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
   const header = <PageHeader title={path.name} parents={[{ label: t('header.databases'), to: '/databases' }]} />;
   const cloneSection = clone && (
     <Suspense fallback={<Loading />}>
-      <OwnClone path={path} clone={clone} />
+      <OwnClone path={path} clone={clone} onOpen={openClone} />
     </Suspense>
   );
-  if (hasNoSet && clone) {
-    return (
+  if (!clone && cloneChange) openClone(undefined);
+  const content =
+    hasNoSet && clone ? (
       <>
         {header}
         {cloneSection}
       </>
+    ) : (
+      <>
+        {(!query.data || gone) && header}
+        <QueryState query={query}>
+          {(detail) => (
+            <DatabaseContext value={{ path, detail, open: setDialog, openClone }}>
+              <RemedyAction value={RemedyButton}>
+                <DatabaseHeader tab={tab} />
+                <TabBar current={tab} />
+                {tab === 'summary' && <BlockedSessions />}
+                {tab === 'summary' && cloneSection}
+                {[...TABS].map(
+                  ([id, Tab]) =>
+                    id === tab && (
+                      <Suspense key={id} fallback={<Loading />}>
+                        <Tab />
+                      </Suspense>
+                    ),
+                )}
+                <Suspense>{dialog && <PageDialogs dialog={dialog} onClose={() => setDialog(undefined)} />}</Suspense>
+              </RemedyAction>
+            </DatabaseContext>
+          )}
+        </QueryState>
+      </>
     );
-  }
   return (
     <>
-      {(!query.data || gone) && header}
-      <QueryState query={query}>
-        {(detail) => (
-          <DatabaseContext value={{ path, detail, open: setDialog }}>
-            <RemedyAction value={RemedyButton}>
-              <DatabaseHeader tab={tab} />
-              <TabBar current={tab} />
-              {tab === 'summary' && <BlockedSessions />}
-              {tab === 'summary' && cloneSection}
-              {[...TABS].map(
-                ([id, Tab]) =>
-                  id === tab && (
-                    <Suspense key={id} fallback={<Loading />}>
-                      <Tab />
-                    </Suspense>
-                  ),
-              )}
-              <Suspense>{dialog && <PageDialogs dialog={dialog} onClose={() => setDialog(undefined)} />}</Suspense>
-            </RemedyAction>
-          </DatabaseContext>
+      {content}
+      <Suspense>
+        {clone && cloneChange && (
+          <CloneDialog
+            {...{ path, clone }}
+            change={cloneChange}
+            onDeleted={() => void navigate('/databases')}
+            onClose={() => openClone(undefined)}
+          />
         )}
-      </QueryState>
+      </Suspense>
     </>
   );
 }

@@ -16,7 +16,7 @@ import { useDatabase, type PageDialog } from './context';
 import { OperationDialog } from './operations/OperationDialog';
 import { ChoiceField } from '../shared/ChoiceField';
 import { mergePatch, parseSpec } from './specPatch';
-import { useEdit } from '../shared/edit';
+import { useDeletion, useEdit } from '../shared/edit';
 
 interface Props {
   onClose: () => void;
@@ -106,7 +106,7 @@ function DeleteDialog({ onClose }: Props) {
       description={t('delete.description')}
       submitLabel={t('common.delete')}
       danger
-      edit={useEdit(detail)}
+      edit={useDeletion(detail)}
       request={({ query, headers }) =>
         deleteUnitSet({ path, headers, query: { ...query, deleteVolumes: volumes === 'delete' } })
       }

@@ -15,7 +15,7 @@ interface Props {
 /** Opens the operation or tab that solves a problem. */
 export function RemedyButton({ remedy: { operation, page, parameters = {} }, onOpen }: Props) {
   const { t } = useTranslation('database');
-  const { path, open } = useDatabase();
+  const { path, open, openClone } = useDatabase();
   const navigate = useNavigate();
   const offers = useOperations().data?.offers;
   const { titleOf } = useOfferText();
@@ -39,6 +39,7 @@ export function RemedyButton({ remedy: { operation, page, parameters = {} }, onO
     const to = databasePath(path, page) + (parameters.unit ? `?units=${parameters.unit}` : '');
     return button(t(`remedy.${page}`), false, () => void navigate(to));
   }
+  if (operation === 'refresh-clone') return button(t('clones.refresh'), notOwner, () => openClone('refresh'));
   const offer = offers?.find(({ id }) => id === operation);
   return (
     offer &&

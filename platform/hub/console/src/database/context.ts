@@ -6,6 +6,8 @@ import { keys, type UnitSetRef } from '../shared/keys';
 import { useApi, useEngine } from '../shared/queries';
 
 /** The dialogs that several tabs open. */
+export type CloneChange = 'refresh' | 'expiry' | 'delete';
+
 export type PageDialog =
   { kind: 'operation'; operation: string; values?: Values } | { kind: 'manifest' | 'spec' | 'delete' };
 
@@ -13,6 +15,8 @@ interface Database {
   path: UnitSetRef;
   detail: UnitSetDetail;
   open: (dialog: PageDialog) => void;
+  /** Opens a dialog of the clone that this database is. */
+  openClone: (change: CloneChange) => void;
 }
 
 export const DatabaseContext = createContext<Database | undefined>(undefined);

@@ -47,12 +47,13 @@ export function PhaseLabel({ phase, percent }: { phase: string; percent?: number
 }
 
 export function Readiness({ ready, text }: { ready: boolean; text?: string }) {
-  const tone = useReadinessTone(ready);
+  const isFenced = text === 'fenced';
+  const tone = useReadinessTone(ready && !isFenced);
   const { t } = useTranslation('database');
   return (
     <span className="upm-db-readiness">
       <span className={`upm-db-dot upm-db-${tone}`} />
-      {ready ? t('unit.ready') : text || t('unit.notReady')}
+      {ready ? t(isFenced ? 'unit.fenced' : 'unit.ready') : text || t('unit.notReady')}
     </span>
   );
 }

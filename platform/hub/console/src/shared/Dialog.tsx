@@ -32,7 +32,7 @@ function Conflict({ changes, isDeleted, advice }: ShownConflict) {
   const { t } = useTranslation();
   return (
     <div className="upm-stack upm-tight">
-      {changes.length > 0 && <FieldChanges label={t('conflict.changes')} changes={changes} />}
+      {changes.length > 0 && <FieldChanges label={t('conflict.changes')} changes={changes} hasLocalTimes />}
       <p>{advice ?? (isDeleted ? t('conflict.deleted') : t('conflict.kept'))}</p>
     </div>
   );

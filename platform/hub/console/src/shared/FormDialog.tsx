@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from './ActionButton';
 import { Dialog } from './Dialog';
-import { sendWith, type Edit } from './edit';
+import { hasEnded, sendWith, type Edit } from './edit';
 import { refreshAll } from './queries';
 import { notify } from './Toasts';
 import { useWrite, type WriteHeaders } from './write';
@@ -54,7 +54,7 @@ export function FormDialog<T>({
       onDone?.(data);
     },
   });
-  const isOutdated = edit?.endsAtConflict && edit.conflict !== undefined;
+  const isOutdated = hasEnded(edit);
   const blocker = isOutdated ? t('conflict.reopen') : incomplete;
   return (
     <Dialog

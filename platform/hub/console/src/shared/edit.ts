@@ -52,6 +52,9 @@ export function useDeletion(item: Versioned): Edit {
   return { ...useEdit(item), endsAtConflict: true };
 }
 
+/** Whether a dialog can only be closed. */
+export const hasEnded = (edit?: Edit) => Boolean(edit?.endsAtConflict && edit.conflict);
+
 /** A form that edits an object. After a conflict, it has both the user's changes and the colleague's. */
 export function useEditForm<Item extends Versioned, T extends object>(
   item: Item,

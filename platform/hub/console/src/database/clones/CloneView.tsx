@@ -12,7 +12,8 @@ import { Facts } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { isCopying, obstacleOf } from './clones';
 import './clones.css';
-import { DeleteCloneDialog, ExpiryDialog, RefreshDialog } from './dialogs';
+import { CloneDialog } from './dialogs';
+import type { CloneChange } from '../context';
 
 const PHASE_COLORS: Record<Clone['phase'], LabelProps['color']> = {
   Creating: 'blue',
@@ -22,8 +23,6 @@ const PHASE_COLORS: Record<Clone['phase'], LabelProps['color']> = {
   Expired: 'grey',
 };
 
-type Change = Parameters<typeof obstacleOf>[1];
-
 interface Props {
   /** That of the clone's UnitSet. */
   path: UnitSetRef;
@@ -32,23 +31,24 @@ interface Props {
   denial: string | false;
   /** On the clone's own page, it links to the source instead of itself. */
   isOwnPage?: boolean;
-  onDeleted?: () => void;
+  /** For a page that keeps the dialogs itself, because it redraws this view during a refresh. */
+  onOpen?: (change: CloneChange) => void;
 }
 
 /** One clone with its buttons. It needs no DatabasePage, because a clone may have no UnitSet. */
-export function CloneView({ path, clone, denial, isOwnPage, onDeleted }: Props) {
+export function CloneView({ path, clone, denial, isOwnPage, onOpen }: Props) {
   const { t } = useTranslation('database');
-  const [dialog, setDialog] = useState<Change>();
+  const [dialog, setDialog] = useState<CloneChange>();
   const { name, phase, deleting, message, masked, data } = clone;
-  const dialogProps = { path, clone, onClose: () => setDialog(undefined) };
-  const button = (change: Change, label: string) => {
+
+  const button = (change: CloneChange, label: string) => {
     const obstacle = obstacleOf(clone, change);
     return (
       <ActionButton
         variant={change === 'refresh' ? 'secondary' : 'link'}
         size="sm"
         disabledReason={denial || (obstacle && t(obstacle))}
-        onClick={() => setDialog(change)}
+        onClick={() => (onOpen ?? setDialog)(change)}
       >
         {label}
       </ActionButton>
@@ -93,9 +93,7 @@ export function CloneView({ path, clone, denial, isOwnPage, onDeleted }: Props) 
           <Message text={data.note} />
         </p>
       )}
-      {dialog === 'refresh' && <RefreshDialog {...dialogProps} />}
-      {dialog === 'expiry' && <ExpiryDialog {...dialogProps} />}
-      {dialog === 'delete' && <DeleteCloneDialog {...dialogProps} onDone={onDeleted} />}
+      {dialog && <CloneDialog {...{ path, clone }} change={dialog} onClose={() => setDialog(undefined)} />}
     </article>
   );
 }

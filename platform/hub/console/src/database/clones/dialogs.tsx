@@ -6,7 +6,7 @@ import { SelectField, TextField } from '../../shared/Field';
 import { optional, toList, useForm } from '../../shared/form';
 import { localZone, useFormat } from '../../shared/format';
 import type { UnitSetRef } from '../../shared/keys';
-import { useDatabase } from '../context';
+import { useDatabase, type CloneChange } from '../context';
 import { useDataTime, useScript } from './fields';
 import { clonePath } from './useClone';
 
@@ -85,7 +85,12 @@ interface Props {
   onClose: () => void;
 }
 
-export function RefreshDialog({ path, clone, onClose }: Props) {
+export function CloneDialog({ change, onDeleted, ...props }: Props & { change: CloneChange; onDeleted?: () => void }) {
+  if (change === 'delete') return <DeleteCloneDialog {...props} onDone={onDeleted} />;
+  return change === 'refresh' ? <RefreshDialog {...props} /> : <ExpiryDialog {...props} />;
+}
+
+function RefreshDialog({ path, clone, onClose }: Props) {
   const { t } = useTranslation('database');
   const time = useDataTime(
     { ...path, project: clone.fromProject, name: clone.from },
@@ -110,7 +115,7 @@ export function RefreshDialog({ path, clone, onClose }: Props) {
   );
 }
 
-export function ExpiryDialog({ path, clone, onClose }: Props) {
+function ExpiryDialog({ path, clone, onClose }: Props) {
   const { t } = useTranslation('database');
   const format = useFormat();
   const { values, bind } = useForm({ expiresIn: LIFETIME });

@@ -15,6 +15,8 @@ import { layOut, type Box, type Card } from './layout';
 
 const place = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
 
+const isFenced = (unit: UnitStatus) => unit.state === 'fenced';
+
 /** Draws the topology as a list of cards over an SVG of their edges, so that its text can be read and selected. */
 export function TopologyDiagram() {
   const { t } = useTranslation('database');
@@ -31,6 +33,7 @@ export function TopologyDiagram() {
     },
     availableWidth - 32,
   );
+  const replicates = status.units.some((unit) => unit.name !== row.primary && !isFenced(unit));
   const content = ({ kind, name }: Card) => {
     if (kind === 'proxy') return proxy && <ProxyCard proxy={proxy} />;
     const unit = kind === 'unit' && status.units.find((one) => one.name === name);
@@ -48,9 +51,11 @@ export function TopologyDiagram() {
           {groups.map(({ name, ...box }) => (
             <rect key={name} x={box.x} y={box.y} width={box.width} height={box.height} rx="14" />
           ))}
-          {edges.map(({ kind, from, to, path }) => (
-            <path key={`${from} ${to}`} className={`upm-db-${kind}`} d={path} markerEnd={`url(#${arrow})`} />
-          ))}
+          {edges
+            .filter(({ kind }) => kind !== 'replication' || replicates)
+            .map(({ kind, from, to, path }) => (
+              <path key={`${from} ${to}`} className={`upm-db-${kind}`} d={path} markerEnd={`url(#${arrow})`} />
+            ))}
         </svg>
         <ul>
           {cards.map((card) => (
@@ -99,7 +104,7 @@ function UnitCard({ unit }: { unit: UnitStatus }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
   const role = useRoleName()(unit.role);
-  const tone = useReadinessTone(unit.ready);
+  const tone = useReadinessTone(unit.ready && !isFenced(unit));
   return (
     <div className={`upm-db-node upm-db-${tone}`}>
       <strong title={unit.name}>
@@ -111,7 +116,7 @@ function UnitCard({ unit }: { unit: UnitStatus }) {
             {role}
           </Label>
         )}
-        <Readiness ready={unit.ready} />
+        <Readiness ready={unit.ready} text={unit.ready ? unit.state : undefined} />
       </span>
       <span className="upm-subtle" title={unit.node}>
         {unit.lagSeconds !== undefined &&

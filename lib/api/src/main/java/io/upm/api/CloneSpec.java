@@ -58,7 +58,8 @@ public record CloneSpec(
         @JsonPropertyDescription("Each new value replaces the clone's data by a new copy.")
         @Nullable String refresh,
     @Size(min = 1, max = 200)
-        @JsonPropertyDescription("When its data are replaced by a new copy, in cron format.")
+        @JsonPropertyDescription(
+            "When its data are replaced by a copy of the present, in cron format.")
         @Nullable String refreshSchedule,
     @Size(min = 1, max = 64)
         @JsonPropertyDescription(
@@ -82,5 +83,23 @@ public record CloneSpec(
   public CloneSpec {
     omit = Lists.copy(omit);
     allowedNamespaces = Lists.copy(allowedNamespaces);
+  }
+
+  /** Returns a copy without until and backup. */
+  public CloneSpec ofPresent() {
+    return new CloneSpec(
+        unitSet,
+        namespace,
+        /* until= */ null,
+        /* backup= */ null,
+        via,
+        mask,
+        omit,
+        expiresAfter,
+        refresh,
+        refreshSchedule,
+        timeZone,
+        allowedNamespaces,
+        resources);
   }
 }

@@ -76,7 +76,8 @@ public record CloneStatus(
   @JsonInclude(JsonInclude.Include.NON_EMPTY)
   public record CopiedData(
       @JsonPropertyDescription("Snapshot or Bucket.") CloneSpec.Method method,
-      @JsonPropertyDescription("It has every commit of the source up to this time.") String time,
+      @JsonPropertyDescription("It has every commit of the original database up to this time.")
+          String time,
       @JsonPropertyDescription("Whether a script has masked it, here or in the source.")
           boolean masked,
       @JsonPropertyDescription("Version of the engine.") String version,
@@ -97,7 +98,10 @@ public record CloneStatus(
           @Nullable RestoreFromSpec restoreFrom,
       @JsonPropertyDescription("Why it has failed.") @Nullable String failure,
       @JsonPropertyDescription("How many attempts in a row were interrupted, and are repeated.")
-          int interruptions) {}
+          int interruptions,
+      @JsonPropertyDescription(
+              "Whether the schedule has started it, so that it ignores until and backup.")
+          boolean scheduled) {}
 
   public CloneStatus {
     conditions = Lists.copy(conditions);

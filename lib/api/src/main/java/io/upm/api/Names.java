@@ -419,6 +419,9 @@ public final class Names {
   /** The UID of the Clone that an object was created for. */
   public static final String LABEL_CLONE = "upm.io/clone";
 
+  /** On a clone's UnitSet: while it is true, the read-write Service has no endpoint. */
+  public static final String ANNOTATION_AWAITS_USERS = "upm.io/awaits-users";
+
   /** Holds a Clone while it has temporary objects, which may be in another namespace. */
   public static final String FINALIZER_CLONE = "upm.syntropycloud.io/clone";
 

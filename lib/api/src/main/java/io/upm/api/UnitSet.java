@@ -131,6 +131,11 @@ public final class UnitSet extends UpmResource<UnitSetSpec, UnitSetStatus> imple
         .filter(owner -> isClone() && owner.getName().equals(getMetadata().getName()));
   }
 
+  /** Whether it is a clone whose users can't log in yet, because a restore has locked them. */
+  public boolean awaitsUsers() {
+    return "true".equals(getMetadata().getAnnotations().get(Names.ANNOTATION_AWAITS_USERS));
+  }
+
   /** Whether this set controls the object, or its Clone does, so that it outlasts a refresh. */
   public boolean manages(HasMetadata object) {
     return Owners.controls(this, object)

@@ -72,7 +72,12 @@ record CloneLifecycle(Clone resource, Optional<UnitSet> set, Instant now) {
             /* data= */ null,
             /* restoreFrom= */ null,
             /* failure= */ null,
-            previous.filter(CloneLifecycle::isRepeated).map(Attempt::interruptions).orElse(0));
+            previous.filter(CloneLifecycle::isRepeated).map(Attempt::interruptions).orElse(0),
+            previous
+                .filter(one ->
+                    one.request().equals(rules().request())
+                        && (one.scheduled() || !isRepeated(one)))
+                .isPresent());
     return Optional.of(new CloneRun(resource, attempt, data, now));
   }
 

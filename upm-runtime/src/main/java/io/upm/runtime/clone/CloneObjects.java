@@ -81,6 +81,7 @@ record CloneObjects(Clone resource, int attempt) {
     Optional.ofNullable(resource.getSpec().resources())
         .ifPresent(
             resources -> set.setSpec(set.getSpec().toBuilder().resources(resources).build()));
+    set.getMetadata().getAnnotations().put(Names.ANNOTATION_AWAITS_USERS, "true");
     if (resource.crossesNamespaces()) {
       set.setSpec(
           set.getSpec().toBuilder()

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
@@ -27,6 +28,7 @@ import io.upm.operations.backup.SetDefinition;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.identity.Namesakes;
 import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.status.ServiceRows;
 import io.upm.runtime.backup.TemporarySet;
 import io.upm.runtime.connection.GeneratedSecrets;
 import io.upm.runtime.engine.Engine;
@@ -105,9 +107,19 @@ final class CloneReader {
                       own.declaredFor(name(), Database.class),
                       own.declaredFor(name(), DatabaseUser.class))
                   .toList());
-      case CLEANUP -> run.enter(Step.DONE, /* copy= */ null, /* from= */ null).with(cleanup(run));
+      case CLEANUP -> {
+        CloneDecision decision = replacement.finish(TemporarySet.read(own, name()), isRouted());
+        yield decision.attempt().step() == Step.DONE ? decision.with(cleanup(run)) : decision;
+      }
       case DONE -> run.stay("");
     };
+  }
+
+  private boolean isRouted() {
+    String service = Names.readWriteService(name());
+    return !ServiceRows.endpoints(
+            own.list(EndpointSlice.class, Map.of(ServiceRows.SERVICE_NAME, service)), service)
+        .isEmpty();
   }
 
   /** A provisioner reports its errors only as Events. */
@@ -139,7 +151,7 @@ final class CloneReader {
       // Another namespace must not learn which sets exist.
       return run.fail(
           resource.crossesNamespaces()
-              ? "Namespace %s has no masked Clone %s whose spec.allowedNamespaces has %s."
+              ? "Namespace %s has no masked Clone %s whose spec.allowedNamespaces has %s. If it has that Clone, ask its owner to run: upm clone %2$s --allow-namespace %3$s -n %1$s"
                   .formatted(source.namespace(), sourceName, own.namespace())
               : "There is no UnitSet %s in namespace %s.".formatted(sourceName, own.namespace()));
     }
@@ -168,7 +180,7 @@ final class CloneReader {
     Optional<Backup> lost =
         ofSet.stream()
             .filter(one ->
-                one.getMetadata().getName().equals(resource.getSpec().backup())
+                one.getMetadata().getName().equals(run.spec().backup())
                     && one.getSpec().takesSnapshot())
             .filter(one ->
                 CatalogCodec.fromObject(one).isPresent()

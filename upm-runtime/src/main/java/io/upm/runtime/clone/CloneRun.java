@@ -1,6 +1,7 @@
 package io.upm.runtime.clone;
 
 import io.upm.api.Clone;
+import io.upm.api.CloneSpec;
 import io.upm.api.CloneStatus.Attempt;
 import io.upm.api.CloneStatus.CopiedData;
 import io.upm.api.CloneStatus.Step;
@@ -33,6 +34,11 @@ record CloneRun(Clone resource, Attempt attempt, Optional<CopiedData> data, Inst
 
   String name() {
     return resource.getMetadata().getName();
+  }
+
+  /** A schedule would otherwise copy the same past again and again. */
+  CloneSpec spec() {
+    return attempt.scheduled() ? resource.getSpec().ofPresent() : resource.getSpec();
   }
 
   CopiedData copy() {
@@ -156,6 +162,7 @@ record CloneRun(Clone resource, Attempt attempt, Optional<CopiedData> data, Inst
         copy,
         from,
         failure,
-        interruptions);
+        interruptions,
+        attempt.scheduled());
   }
 }

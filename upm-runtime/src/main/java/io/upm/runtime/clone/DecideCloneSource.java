@@ -9,6 +9,7 @@ import io.upm.api.BackupSpec;
 import io.upm.api.BackupStatus;
 import io.upm.api.CloneSpec;
 import io.upm.api.CloneSpec.Method;
+import io.upm.api.CloneStatus;
 import io.upm.api.CloneStatus.CopiedData;
 import io.upm.api.CloneStatus.Step;
 import io.upm.api.Conditions;
@@ -251,7 +252,11 @@ record DecideCloneSource(
     }
     return source.set().getSpec().hibernate()
         ? notRunning()
-        : run.stay("backing up " + source.name()).with(Verb.CREATE, run.objects().backup(spec));
+        : run.stay(activity(spec)).with(Verb.CREATE, run.objects().backup(spec));
+  }
+
+  private String activity(BackupSpec spec) {
+    return (spec.takesSnapshot() ? "taking a snapshot of " : "backing up ") + source.name();
   }
 
   private CloneDecision notRunning() {
@@ -264,9 +269,9 @@ record DecideCloneSource(
     BackupStatus status = backup.getStatus();
     if (status == null || !status.finished()) {
       return run.stay(
-          "backing up %s%s"
+          "%s%s"
               .formatted(
-                  source.name(),
+                  activity(backup.getSpec()),
                   Optional.ofNullable(status)
                       .map(BackupStatus::message)
                       .map(": "::concat)
@@ -300,13 +305,29 @@ record DecideCloneSource(
           "A clone has one unit, and the data of %s need several. Restore them with: upm restore NAME --from %1$s"
               .formatted(source.name()));
     }
+    // The data of a clone are as old as its own copy.
+    Optional<String> copied =
+        source
+            .asClone()
+            .map(one -> one.getStatus())
+            .map(CloneStatus::data)
+            .map(CopiedData::time)
+            .filter(earlier -> Instant.parse(earlier).isBefore(time));
     var copy =
         new CopiedData(
             method,
-            Conditions.time(time),
+            copied.orElse(Conditions.time(time)),
             spec().mask() != null || source.isMasked(),
             base.version(),
-            note);
+            copied
+                .map(_ ->
+                    "%s It also has the changes that were made in %s until %s."
+                        .formatted(
+                            Objects.requireNonNullElse(note, ""),
+                            source.name(),
+                            Conditions.time(time))
+                        .strip())
+                .orElse(note));
     if (run.data().isEmpty()) {
       return run.enter(
           run.resource().crossesNamespaces() ? Step.STAGING : Step.REMOVAL, copy, from);
@@ -345,6 +366,6 @@ record DecideCloneSource(
   }
 
   private CloneSpec spec() {
-    return run.resource().getSpec();
+    return run.spec();
   }
 }

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 record DecideReplacement(CloneRun run) {
   private static final String DISCARD_ACTION = "discard-replaced";
   private static final Duration USERS_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration ROUTING_TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * A snapshot that the attempt needs.
@@ -204,6 +205,7 @@ record DecideReplacement(CloneRun run) {
                   unit))
           .map(spec ->
               run.stay("restoring")
+                  .with(own.set().stream().map(set -> awaitUsers(set, "true")).toList())
                   .with(Verb.CREATE, run.objects().call("restore", spec.overwriting())))
           .orElseGet(
               () -> run.fail("Backup %s was deleted.".formatted(run.restoreFrom().backup())));
@@ -268,6 +270,29 @@ record DecideReplacement(CloneRun run) {
             ? run.enter(Step.CLEANUP)
             : run.stay("giving its declared users their passwords"))
         .with(writes);
+  }
+
+  /**
+   * Lets clients in, and ends the attempt once they can connect.
+   *
+   * @param isRouted whether the read-write Service has an endpoint
+   */
+  CloneDecision finish(TemporarySet own, boolean isRouted) {
+    Optional<UnitSet> set =
+        own.set().filter(one -> run.data().isPresent() && Owners.controls(run.resource(), one));
+    CloneDecision waiting = run.stay("routing its Service");
+    if (set.filter(UnitSet::awaitsUsers).isPresent()) {
+      return waiting.with(List.of(awaitUsers(set.get(), "false")));
+    }
+    return set.isPresent() && own.isReady() && !isRouted && !run.hasLasted(ROUTING_TIMEOUT)
+        ? waiting
+        : run.enter(Step.DONE, /* copy= */ null, /* from= */ null);
+  }
+
+  private static Write awaitUsers(UnitSet set, String value) {
+    set.setMetadata(
+        set.getMetadata().edit().addToAnnotations(Names.ANNOTATION_AWAITS_USERS, value).build());
+    return new Write(Verb.MERGE_METADATA, set);
   }
 
   private static HasMetadata requestApply(HasMetadata declaration, String time) {

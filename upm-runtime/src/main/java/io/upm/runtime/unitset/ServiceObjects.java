@@ -97,11 +97,16 @@ final class ServiceObjects {
 
   /** A refresh recreates the set, so the Clone owns this Service, and its IP address stays. */
   private static Service readWrite(SetPlan plan, OwnerReference clone) {
+    // Clients retry a refused connection, but not a refused password. No Pod has the second label.
+    Map<String, String> selector =
+        plan.set().awaitsUsers()
+            ? Map.of(Names.LABEL_SET, plan.name(), Names.ANNOTATION_AWAITS_USERS, "false")
+            : Map.of(Names.LABEL_SET, plan.name());
     return new ServiceBuilder()
         .withMetadata(
             metadata(plan, Names.readWriteService(plan.name())).withOwnerReferences(clone).build())
         .withNewSpec()
-        .withSelector(Map.of(Names.LABEL_SET, plan.name()))
+        .withSelector(selector)
         .withPorts(ports(plan.ports().stream().filter(Port::client).toList()))
         .endSpec()
         .build();

@@ -54,6 +54,16 @@ class CloneLifecycleTest {
   }
 
   @Test
+  void scheduleCopiesThePresentAfterARefreshToAnEarlierTime() {
+    setSpec("\"until\": \"2026-11-20T00:00:00Z\", \"refreshSchedule\": \"@daily\"");
+    assertThat(lifecycle().run().orElseThrow().spec().until()).isNotNull();
+    becomeReady();
+    now = CREATED.plus(Duration.ofDays(1));
+
+    assertThat(after(lifecycle().run().orElseThrow().stay("")).spec().until()).isNull();
+  }
+
+  @Test
   void newScheduleOfAnOldCloneCountsFromNow() {
     becomeReady();
     now = CREATED.plus(Duration.ofDays(3));

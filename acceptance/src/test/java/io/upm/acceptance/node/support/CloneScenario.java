@@ -10,6 +10,7 @@ import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +41,8 @@ public abstract class CloneScenario {
         String address = serviceAddress(set);
         set.sql("dev", "CREATE TABLE migrated (id int PRIMARY KEY)");
         before = writer.acknowledgedAfter(0);
-        set.upm("clone", "--refresh", "dev").expect(0);
+        refreshWhileLoggingIn(set, address);
+
         assertHasRows(set, before);
         assertThat(connectionSecret(set)).isEqualTo(secret);
         assertThat(serviceAddress(set)).isEqualTo(address);
@@ -79,7 +81,8 @@ public abstract class CloneScenario {
                           .get()
                       == null
                   && service(set) == null);
-      assertThat(set.upm("status", "dev").expect(3).err()).contains("Clone dev is expired");
+      assertThat(set.upm("status", "dev").expect(3).err())
+          .contains("Clone dev has no server. It has expired");
     }
   }
 
@@ -119,8 +122,9 @@ public abstract class CloneScenario {
               "--mask",
               set.script(CustomerSet.MASK),
               "--allow-namespace",
-              allowed.namespace)
+              "other")
           .expect(0);
+      set.upm("clone", "dev", "--allow-namespace", allowed.namespace).expect(0);
       assertIsMasked(set);
       set.sql("dev", "UPDATE customers SET email = 'changed' WHERE id = 1");
       assertThat(set.sql("dev", "SELECT email FROM changes")).containsExactly("user1@example.org");
@@ -138,7 +142,7 @@ public abstract class CloneScenario {
       assertThat(set.sql("dev", "SELECT email FROM customers WHERE id = 1"))
           .containsExactly("changed");
       assertThat(set.upm("status", "dev").expect(1).out())
-          .contains("The refresh has failed", "dev-readwrite");
+          .contains("The refresh has failed", "--mask FILE", "dev-readwrite");
 
       assertThat(
               CustomerSet.upm(allowed, "clone", set.cluster.namespace + "/orders", "mine")
@@ -148,6 +152,7 @@ public abstract class CloneScenario {
       CustomerSet.upm(allowed, "clone", set.cluster.namespace + "/dev", "mine").expect(0);
       assertThat(set.sql(allowed, "mine", "SELECT email FROM customers WHERE id < 3 ORDER BY id"))
           .containsExactly("changed", "user2@example.org");
+      assertThat(CustomerSet.upm(allowed, "clone").out()).contains(set.status("dev").data().time());
       set.awaitCleanup();
     }
   }
@@ -200,6 +205,22 @@ public abstract class CloneScenario {
       assertIsMasked(set);
       assertHasOwnLogins(set);
     }
+  }
+
+  /** The server may be down, but must never refuse a declared user's password. */
+  private static void refreshWhileLoggingIn(CustomerSet set, String address) {
+    var refresh = CompletableFuture.supplyAsync(() -> set.upm("clone", "--refresh", "dev"));
+    set.cluster.await(
+        "the refresh",
+        () -> {
+          assertThat(
+                  set.loginError(address, "dev-app-connection")
+                      .filter(CustomerSet.REFUSED_LOGIN::contains))
+              .isEmpty();
+          return refresh.isDone();
+        });
+    refresh.join().expect(0);
+    set.cluster.await("the Service", () -> set.loginError(address, "dev-app-connection").isEmpty());
   }
 
   private static void assertHasRows(CustomerSet set, Set<Long> acknowledged) throws IOException {

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A SQL set with customers whose addresses are secret, and the means to check its clones. */
@@ -23,6 +24,8 @@ final class CustomerSet implements AutoCloseable {
 
   static final String MASK =
       "UPDATE customers SET email = concat('user', id, '@example.org');\nALTER TABLE customers DROP COLUMN card;\n";
+
+  static final List<String> REFUSED_LOGIN = List.of("28P01", "28000", "HY000");
 
   final RecoverableSet source;
   final Cluster cluster;
@@ -111,18 +114,25 @@ final class CustomerSet implements AutoCloseable {
 
   /** Whether the password in a connection Secret opens a set. */
   boolean logsIn(String set, String secret) {
+    Optional<String> error = loginError(cluster.podAddress(set + "-0"), secret);
+    error.ifPresent(state -> assertThat(state).isIn(REFUSED_LOGIN));
+    return error.isEmpty();
+  }
+
+  /** Returns the SQLSTATE of a failed login. */
+  Optional<String> loginError(String address, String secret) {
     String url =
         "jdbc:%s://%s/%s"
-            .formatted(engine, cluster.podAddress(set + "-0"), source.isMysql ? "" : "shop");
+            .formatted(
+                engine, address, source.isMysql ? "?connectTimeout=2000" : "shop?connectTimeout=2");
     try (var _ =
         DriverManager.getConnection(
             url,
             GrowthScenario.secret(cluster, secret, "username"),
             GrowthScenario.secret(cluster, secret, "password"))) {
-      return true;
+      return Optional.empty();
     } catch (SQLException e) {
-      assertThat(e.getSQLState()).as(e.getMessage()).isIn("28P01", "28000", "HY000");
-      return false;
+      return Optional.of(String.valueOf(e.getSQLState()));
     }
   }
 

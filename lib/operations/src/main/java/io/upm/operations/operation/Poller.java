@@ -73,7 +73,7 @@ public final class Poller {
       String line =
           isLast || problems.hasLasted(result.message()) ? result.message() : result.step();
       if (!line.equals(printed) && !line.isEmpty()) {
-        progress.println((result.done() ? "" : "waiting: ") + line);
+        progress.println((result.done() || line.startsWith("waiting ") ? "" : "waiting: ") + line);
         progress.flush();
         printed = line;
       }

@@ -182,11 +182,13 @@ public final class ObjectRisks {
               "may pause the writes, and disconnect the clients");
       case "Plugin", "Project", "GrpcCall", "DatabaseUser" -> {}
       // The kinds of topologies come from plugins, and share these fields.
-      default ->
-          add(
-              changes("/source", "/primary", "/promotion") || fenced(after) > fenced(before),
-              INTERRUPTS_CLIENTS,
-              "changes the roles of its units");
+      default -> {
+        add(
+            changes("/source", "/primary", "/promotion"),
+            INTERRUPTS_CLIENTS,
+            "changes the roles of its units");
+        add(fenced(after) > fenced(before), INTERRUPTS_CLIENTS, "takes a unit out of service");
+      }
     }
   }
 

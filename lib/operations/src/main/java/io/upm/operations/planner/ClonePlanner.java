@@ -1,6 +1,7 @@
 package io.upm.operations.planner;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Backup;
 import io.upm.api.Clone;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,17 +81,12 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
                 .formatted(spec.unitSet()));
       }
     }
-    if (!spec.allowedNamespaces().isEmpty()) {
-      plan.risk(
-          Risk.Kind.WIDENS_ACCESS,
-          "These namespaces may copy all that the script leaves: %s."
-              .formatted(String.join(", ", spec.allowedNamespaces())));
-    }
     var clone = new Clone();
     clone.getMetadata().setName(name);
     clone.getMetadata().setNamespace(cluster.namespace());
     clone.setSpec(spec);
-    return plan.write(ObjectWrite.create(Clone.class, clone));
+    return withSharingRisk(plan, spec.allowedNamespaces())
+        .write(ObjectWrite.create(Clone.class, clone));
   }
 
   /**
@@ -120,7 +117,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
       return Optional.of(
           new Obstacle(
               "until",
-              "%s has no scheduled backups, whose logs a clone of an earlier time needs."
+              "%s has no scheduled backups. A clone of an earlier time needs their archived logs."
                   .formatted(name)));
     }
     return Optional.of(
@@ -152,11 +149,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     return cluster
         .find(Clone.class, name)
         .orElseThrow(() -> {
-          List<String> clones =
-              cluster.list(Clone.class, Map.of()).stream()
-                  .filter(one -> !one.crossesNamespaces() && one.getSpec().unitSet().equals(name))
-                  .map(one -> one.getMetadata().getName())
-                  .toList();
+          List<String> clones = clonesOf(cluster, name);
           return new ViewException(
               ViewException.Kind.NOT_FOUND,
               clones.isEmpty()
@@ -262,6 +255,13 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
                 !clone.settled(),
                 "Clone %s is being copied already. Another refresh would follow that one."
                     .formatted(name));
+    plan.warnIf(mask.isPresent(), "Later refreshes use the new script, even if this one fails.");
+    plan.warnIf(
+        mask.isEmpty()
+            && clone.getSpec().mask() != null
+            && clone.settled()
+            && clone.getStatus().hasFailed(),
+        "The last copy has failed, and this one runs the same script.");
     if (!hasNoData(clone)) {
       plan.risk(
           Risk.Kind.LOSES_DATA,
@@ -286,19 +286,69 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
    * Plans a change of a clone's refresh schedule, which doesn't replace its data now.
    *
    * @param cron empty to remove the schedule
-   * @param timeZone empty to keep the clone's
+   * @param timeZone empty for UTC
    */
   public OperationPlan reschedule(Clone clone, Optional<String> cron, Optional<String> timeZone) {
     requireUnexpired(clone);
     ObjectNode patch = patch(clone);
-    ObjectNode spec = patch.putObject("spec").put("refreshSchedule", cron.orElse(null));
-    timeZone.ifPresent(zone -> spec.put("timeZone", zone));
+    patch
+        .putObject("spec")
+        .put("refreshSchedule", cron.orElse(null))
+        .put("timeZone", timeZone.orElse(null));
     return new OperationPlan().write(ObjectWrite.merge(clone, patch));
+  }
+
+  /** Plans that further namespaces may copy a masked clone. */
+  public OperationPlan share(Clone clone, List<String> namespaces) {
+    String name = requireUnexpired(clone);
+    if (clone.getSpec().mask() == null) {
+      throw ViewException.ofOption(
+          ViewException.Kind.REFUSED,
+          "--allow-namespace",
+          "Clone %s has no script, and only masked data leave their namespace.".formatted(name));
+    }
+    ObjectNode patch = patch(clone);
+    // The list is replaced, which must not undo a colleague's removal.
+    patch
+        .withObjectProperty("metadata")
+        .put("resourceVersion", clone.getMetadata().getResourceVersion());
+    ArrayNode allowed = patch.putObject("spec").putArray("allowedNamespaces");
+    Stream.concat(clone.getSpec().allowedNamespaces().stream(), namespaces.stream())
+        .distinct()
+        .forEach(allowed::add);
+    return withSharingRisk(new OperationPlan(), namespaces).write(ObjectWrite.merge(clone, patch));
+  }
+
+  private static OperationPlan withSharingRisk(OperationPlan plan, List<String> namespaces) {
+    if (!namespaces.isEmpty()) {
+      plan.risk(
+          Risk.Kind.WIDENS_ACCESS,
+          "These namespaces may copy all that the script leaves: %s."
+              .formatted(String.join(", ", namespaces)));
+    }
+    return plan;
+  }
+
+  /** Warns that the clones of a set lose their source. */
+  static void warnOfClones(NamespaceReader cluster, String source, OperationPlan plan) {
+    NamespaceReader.ifReadable(() -> clonesOf(cluster, source))
+        .orElse(List.of())
+        .forEach(name ->
+            plan.warn(
+                "Its clone %s keeps its data, but can't be refreshed any more.".formatted(name)));
+  }
+
+  private static List<String> clonesOf(NamespaceReader cluster, String source) {
+    return cluster.list(Clone.class, Map.of()).stream()
+        .filter(one -> !one.crossesNamespaces() && one.getSpec().unitSet().equals(source))
+        .map(one -> one.getMetadata().getName())
+        .toList();
   }
 
   /** Plans the deletion of a clone with its set and its volumes. */
   public OperationPlan delete(Clone clone) {
     var plan = new OperationPlan().write(ObjectWrite.delete(clone));
+    warnOfClones(cluster, clone.getMetadata().getName(), plan);
     return hasNoData(clone) ? plan : plan.losesDataOf(clone.getMetadata().getName());
   }
 

@@ -5,6 +5,7 @@ import io.upm.api.GrpcCall;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.operations.ViewException;
+import io.upm.operations.advice.WaitingRollout;
 import io.upm.operations.operation.MoveMark;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.operation.Restart;
@@ -44,6 +45,9 @@ public final class LifecyclePlanner {
     plan.warnIf(
         target.set().map(set -> set.effectiveSpec().maintenanceWindow()).isPresent(),
         "A restart doesn't wait for the maintenance window.");
+    plan.warnIf(
+        target.whole() && target.set().filter(WaitingRollout::isDeferred).isPresent(),
+        "It also applies the changes that wait for that window.");
     if (target.whole()) {
       return plan.write(ObjectWrite.merge(target.set().orElseThrow(), Patches.setRestart(now)));
     }

@@ -15,7 +15,6 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -46,9 +45,10 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
         .map(status ->
             new ViewException(
                 ViewException.Kind.NOT_FOUND,
-                "Clone %s is %s, and has no server: %s"
+                "Clone %s has no server. %s"
                     .formatted(
-                        name, status.phase().name().toLowerCase(Locale.ROOT), status.message())))
+                        name,
+                        status.phase().isIdle() ? status.message() : "Its data are being copied.")))
         .orElseGet(() -> ViewException.notFound(what, name, namespace));
   }
 

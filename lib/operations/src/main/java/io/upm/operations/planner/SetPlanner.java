@@ -156,6 +156,7 @@ public record SetPlanner(
                 OperationPlan.Reason.STATE,
                 running + " Its copy needs this set's Services and Secrets."));
     new UnitSetRole(set).deletionWarning().ifPresent(plan::warn);
+    ClonePlanner.warnOfClones(cluster, name(), plan);
     UndrainedSet.check(cluster.client(), snapshot, deleteVolumes).ifPresent(plan::warn);
     SetDeletion deletion =
         SetDeletion.of(

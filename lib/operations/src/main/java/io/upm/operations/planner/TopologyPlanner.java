@@ -12,6 +12,7 @@ import io.upm.operations.operation.TopologyEdit;
 import io.upm.operations.operation.TopologyProgress;
 import io.upm.operations.status.StatusAssembly;
 import io.upm.spi.topology.NodeReport;
+import java.util.HashSet;
 import java.util.Optional;
 
 /** Plans the operations that change the roles of a topology's units. */
@@ -89,6 +90,17 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
   public OperationPlan setFenced(String unit, boolean fenced) {
     OperationPlan plan = edit(TopologyEdit.fencing(progress.topology(), unit, fenced));
     pause().ifPresent(plan::warn);
+    if (fenced) {
+      var others =
+          new HashSet<>(
+              Fields.entries(Fields.at(progress.topology(), "status", "topology")).keySet());
+      others.removeAll(StatusAssembly.fencedNodes(progress.topology()));
+      others.remove(unit);
+      plan.warn("%s stops replicating, gets no clients and is never promoted.".formatted(unit))
+          .warnIf(
+              others.size() < 2,
+              "No other replica remains for a failover or for the read-only Service.");
+    }
     return plan.alreadyDoneIf(
         StatusAssembly.fencedNodes(progress.topology()).contains(unit) == fenced,
         unit + (fenced ? " is fenced already." : " is not fenced."));

@@ -175,11 +175,7 @@ public final class StatusAssembly {
         topology.getMetadata().getName(),
         isReady(topology),
         Fields.text(Fields.at(topology, "status", "source")),
-        Stream.concat(
-                Stream.of(Fields.text(Fields.at(topology, "status", "message"))),
-                fencedNodes(topology).stream().map(node -> fencedNotice(topology, node)))
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining("; ")));
+        Fields.text(Fields.at(topology, "status", "message")));
   }
 
   /** Returns what a change of the primary would lose, or has left behind. */
@@ -190,8 +186,12 @@ public final class StatusAssembly {
   }
 
   /** Fencing is intentional and not a problem, but users may forget about it. */
-  private static String fencedNotice(GenericKubernetesResource topology, String node) {
-    return Hint.UNFENCE.render(ProblemFinder.Subject.of(topology), Map.of("NAME", node));
+  private static Stream<StatusWarning> fencedWarnings(GenericKubernetesResource topology) {
+    return fencedNodes(topology).stream()
+        .map(node ->
+            StatusWarning.of(
+                Hint.UNFENCE.render(ProblemFinder.Subject.of(topology), Map.of("NAME", node)),
+                StatusRemedy.run("unfence").with("unit", node)));
   }
 
   private List<Concern> concerns() {
@@ -266,6 +266,7 @@ public final class StatusAssembly {
     StatusRemedy operations = StatusRemedy.open(Page.OPERATIONS);
     return Stream.of(
             withRemedies(standbyWarning().stream(), operations),
+            snapshot.topologies().stream().flatMap(StatusAssembly::fencedWarnings),
             withRemedies(onlineUpgradeWarning(snapshot).stream(), operations),
             withRemedies(set.flatMap(StatusAssembly::upgradeCopyWarning).stream()),
             withRemedies(set.map(UnitSetRole::new).flatMap(UnitSetRole::holdWarning).stream()),

@@ -60,7 +60,7 @@ final class UnitRows {
         name,
         role(node, status.map(UnitStatus::role).orElse("")),
         ready,
-        ready ? "" : status.map(UnitStatus::processState).orElse(""),
+        ready ? stateOfReady(name) : status.map(UnitStatus::processState).orElse(""),
         Fields.number(node.get("lagSeconds")),
         Fields.text(node.get("position")),
         status.map(UnitStatus::nodeName).orElse(""),
@@ -77,6 +77,14 @@ final class UnitRows {
             .flatMap(known -> known.persistentVolumeClaim().stream())
             .map(claim -> volume(name, claim))
             .toList());
+  }
+
+  /** A fenced unit's server is ready, but gets no clients. */
+  private String stateOfReady(String unit) {
+    return snapshot.topologies().stream()
+            .anyMatch(one -> StatusAssembly.fencedNodes(one).contains(unit))
+        ? "fenced"
+        : "";
   }
 
   private UnitRow nodeRow(String name) {

@@ -203,9 +203,11 @@ class StatusAssemblyTest {
             "spec", Map.of("replica", List.of(Map.of("name", "orders-1", "isolated", true))));
     StatusView view = StatusAssembly.assemble(snapshot);
 
-    assertThat(view.topologies().getFirst().message())
-        .isEqualTo(
-            "all 2 nodes are healthy; orders-1 is fenced. To unfence it, run: upm unfence orders-1 -n shop");
+    assertThat(view.warnings())
+        .contains("orders-1 is fenced. To unfence it, run: upm unfence orders-1 -n shop");
+    assertThat(view.warningRemedies())
+        .contains(List.of(StatusRemedy.run("unfence").with("unit", "orders-1")));
+    assertThat(view.units().getLast().state()).isEqualTo("fenced");
     assertThat(view.healthy()).as("somebody wants it so").isTrue();
   }
 

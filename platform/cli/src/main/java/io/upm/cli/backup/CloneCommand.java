@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class CloneCommand extends BaseCommand {
   private static final List<String> CREATION_OPTIONS =
-      List.of("--backup", "--via", "--omit", "--allow-namespace", "--dry-run");
+      List.of("--backup", "--via", "--omit", "--dry-run");
 
   @Mixin private final Connection connection = new Connection();
   @Mixin private final WaitOptions waiting = new WaitOptions();
@@ -172,14 +173,15 @@ public final class CloneCommand extends BaseCommand {
         : CREATION_OPTIONS.stream().anyMatch(isGiven) || (needsData && !refresh)) {
       throw usage();
     }
-    boolean edits = refresh || expires != null || refreshSchedule != null;
+    boolean edits =
+        refresh || expires != null || refreshSchedule != null || !allowedNamespaces.isEmpty();
     if (second == null && ((first != null) != (edits || delete) || (delete && edits))) {
       throw usage();
     }
     if (timeZone != null && refreshSchedule == null) {
       throw new CliException(ExitCodes.USAGE, "--time-zone needs --refresh-schedule.");
     }
-    if (!allowedNamespaces.isEmpty() && maskFile == null) {
+    if (second != null && !allowedNamespaces.isEmpty() && maskFile == null) {
       throw new CliException(
           ExitCodes.USAGE,
           "--allow-namespace needs --mask, because only masked data leave their namespace.");
@@ -189,7 +191,7 @@ public final class CloneCommand extends BaseCommand {
   private static CliException usage() {
     return new CliException(
         ExitCodes.USAGE,
-        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --refresh-schedule, --expires or --delete. A refresh may have --until and --mask. For other changes, run: kubectl edit clone NAME");
+        "To create a clone, name its source and itself: upm clone SOURCE NAME. To change one, name only it, with --refresh, --refresh-schedule, --expires, --allow-namespace or --delete. A refresh may have --until and --mask. For other changes, run: kubectl edit clone NAME");
   }
 
   private CloneSpec newSpec(String source, Optional<String> mask) {
@@ -257,14 +259,19 @@ public final class CloneCommand extends BaseCommand {
         Optional.of(clone)
             .filter(_ -> refresh)
             .map(_ -> planner.refresh(clone, Optional.ofNullable(until), mask));
-    // Only admission checks a schedule, so it goes first, and its refusal changes nothing.
+    if (!allowedNamespaces.isEmpty()) {
+      runner.run(planner.share(clone, allowedNamespaces));
+      runner.print(
+          "Clone %s may be copied by %s.".formatted(name, String.join(", ", allowedNamespaces)));
+    }
+    // Only admission checks a schedule, and its refusal must come before the data are replaced.
     if (refreshSchedule != null) {
       runner.run(planner.reschedule(clone, schedule(), Optional.ofNullable(timeZone)));
       runner.print(
           schedule()
               .map(cron ->
-                  "Clone %s is refreshed on the schedule %s. Each refresh discards its changes."
-                      .formatted(name, cron))
+                  "Clone %s is refreshed on the schedule %s (%s). Each refresh discards its changes."
+                      .formatted(name, cron, Objects.requireNonNullElse(timeZone, "Etc/UTC")))
               .orElse("Clone %s has no refresh schedule.".formatted(name)));
     }
     if (expiry.isPresent()) {

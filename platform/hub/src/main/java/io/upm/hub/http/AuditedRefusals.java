@@ -59,7 +59,10 @@ final class AuditedRefusals {
     }
     String object =
         names.getOrDefault(
-            "name", call.body().path("name").asText(path.substring(path.lastIndexOf('/') + 1)));
+            "name",
+            call.body()
+                .path("name")
+                .asText(names.getOrDefault("id", path.substring(path.lastIndexOf('/') + 1))));
     var intent =
         new AuditTrail.Intent(
             "request.refuse",

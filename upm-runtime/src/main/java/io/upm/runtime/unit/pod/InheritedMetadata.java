@@ -45,6 +45,7 @@ public final class InheritedMetadata {
           Names.ANNOTATION_MOVED_POSITION,
           Names.ANNOTATION_MOVED_TO,
           Names.ANNOTATION_MODE_BY_LABEL,
+          Names.ANNOTATION_AWAITS_USERS,
           Names.ANNOTATION_NODE_MAP);
 
   private InheritedMetadata() {}

@@ -99,9 +99,6 @@ public record CloneRoutes(RequestedSet.Finder sets) {
             change.warn(
                 "%s is not the database that %s was created from, but a new one with the same name."
                     .formatted(set.getMetadata().getName(), clone.name())));
-    if (until.isPresent() && resource.getSpec().refreshSchedule() != null) {
-      change.warn("Its schedule then copies this same time, until you refresh it without one.");
-    }
     return change
         .editing(CloneItem.edited(resource))
         .varies("spec.refresh")
@@ -192,12 +189,6 @@ public record CloneRoutes(RequestedSet.Finder sets) {
           throw ApiProblem.conflict(
               "%s has deletion protection. Turn that off first.".formatted(clone.name()));
         });
-    change.cluster().list(Clone.class, clone.project()).stream()
-        .filter(copy -> !copy.crossesNamespaces() && copy.getSpec().unitSet().equals(clone.name()))
-        .forEach(copy ->
-            change.warn(
-                "Its clone %s keeps its data, but can't be refreshed any more."
-                    .formatted(copy.getMetadata().getName())));
     return change
         .following(clone.planner().delete(resource))
         .takingTime()

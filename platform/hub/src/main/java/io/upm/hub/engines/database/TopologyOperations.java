@@ -108,7 +108,9 @@ final class TopologyOperations {
               "fence",
               replicas.stream().filter(node -> !fenced.contains(node)).toList(),
               "Takes a replica out of service: it gets no clients, doesn't replicate and is never promoted.",
-              "There is no replica to fence."));
+              replicas.isEmpty()
+                  ? "There is no replica to fence."
+                  : "Each replica is fenced already."));
       operations.add(
           fencing(
               "unfence", fenced, "Puts a fenced replica back into service.", "No unit is fenced."));
