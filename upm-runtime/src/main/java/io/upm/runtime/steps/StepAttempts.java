@@ -23,6 +23,8 @@ public record StepAttempts(StepCalls calls, String step, int maxAttempts) {
   /** A failover or a Pod's start passes through states that look like problems, and are none. */
   private static final Duration LASTING_WAIT = Duration.ofSeconds(30);
 
+  private static final Duration LASTING_ACTION = Duration.ofSeconds(2);
+
   /** A failover explains this many failed attempts, so the progress doesn't show them. */
   private static final int QUIET_ATTEMPTS = 2;
 
@@ -144,7 +146,12 @@ public record StepAttempts(StepCalls calls, String step, int maxAttempts) {
     if (status.waitingFor() != null) {
       return hasLasted(status.waitingFor(), now) ? "waiting until " + message : "";
     }
-    return status.progress() == null ? "" : message;
+    // A step without figures, such as a masking script, is named once it takes a while.
+    boolean hasLasted =
+        status.phase() == GrpcCallStatus.Phase.RUNNING
+            && status.startTime() != null
+            && Instant.parse(status.startTime()).plus(LASTING_ACTION).isBefore(now);
+    return status.progress() != null || hasLasted ? message : "";
   }
 
   public static boolean hasLasted(UnitStatus.WaitingFor wait, Instant now) {
