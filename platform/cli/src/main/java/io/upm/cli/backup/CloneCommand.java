@@ -178,6 +178,11 @@ public final class CloneCommand extends BaseCommand {
     if (second == null && ((first != null) != (edits || delete) || (delete && edits))) {
       throw usage();
     }
+    if (refresh && !allowedNamespaces.isEmpty()) {
+      throw new CliException(
+          ExitCodes.USAGE,
+          "Use --allow-namespace after the refresh, so that the namespace can't copy the previous data.");
+    }
     if (timeZone != null && refreshSchedule == null) {
       throw new CliException(ExitCodes.USAGE, "--time-zone needs --refresh-schedule.");
     }
