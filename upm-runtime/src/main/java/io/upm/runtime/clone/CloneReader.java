@@ -254,8 +254,9 @@ final class CloneReader {
 
   /** Returns the source, if this namespace may copy it. */
   private Optional<UnitSet> sourceSet() {
-    return source
-        .findIfReadable(UnitSet.class, resource.getSpec().unitSet())
+    return NamespaceReader.ifReadable(
+            () -> source.find(UnitSet.class, resource.getSpec().unitSet()))
+        .flatMap(found -> found)
         .filter(set ->
             !resource.crossesNamespaces() || CloneSource.allows(cloneOf(set), own.namespace()));
   }

@@ -7,8 +7,8 @@ import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.Upgrade;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.ViewException;
-import io.upm.operations.planner.NamespaceReader;
 import io.upm.operations.status.ClusterReader;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -57,10 +57,9 @@ public final class TargetReader {
             ? null
             : client.resources(Unit.class).inNamespace(namespace).withName(name).get();
     if (unit == null) {
-      throw new NamespaceReader(client, namespace)
+      throw new CloneLookup(client, namespace, name)
           .missingSet(
-              SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit",
-              name);
+              SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit");
     }
     return ofUnit(unit);
   }

@@ -7,7 +7,6 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.BackupStoreSpec;
-import io.upm.api.Clone;
 import io.upm.api.Names;
 import io.upm.api.ProvisionSpec;
 import io.upm.operations.ViewException;
@@ -29,27 +28,6 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
     return Optional.of(name)
         .filter(_ -> name.matches("[a-z0-9][-a-z0-9.]*"))
         .map(_ -> client.resources(type).inNamespace(namespace).withName(name).get());
-  }
-
-  /** Returns empty also if the user may not read it, or its CRD is missing. */
-  public <T extends HasMetadata> Optional<T> findIfReadable(Class<T> type, String name) {
-    return ifReadable(() -> find(type, name)).flatMap(found -> found);
-  }
-
-  /**
-   * Returns the refusal for a UnitSet that doesn't exist. A Clone of its name says why it has none.
-   */
-  public ViewException missingSet(String what, String name) {
-    return findIfReadable(Clone.class, name)
-        .map(Clone::getStatus)
-        .map(status ->
-            new ViewException(
-                ViewException.Kind.NOT_FOUND,
-                "Clone %s has no server. %s"
-                    .formatted(
-                        name,
-                        status.phase().isIdle() ? status.message() : "Its data are being copied.")))
-        .orElseGet(() -> ViewException.notFound(what, name, namespace));
   }
 
   public <T extends HasMetadata> T require(Class<T> type, String name) {

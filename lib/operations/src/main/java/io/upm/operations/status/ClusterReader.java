@@ -10,7 +10,6 @@ import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.BackupSpec;
 import io.upm.api.BackupStore;
-import io.upm.api.Clone;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
 import io.upm.api.GrpcCall;
@@ -18,13 +17,13 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.Fields;
 import io.upm.operations.InstalledKinds;
 import io.upm.operations.RelatedObjects;
 import io.upm.operations.Snapshot;
 import io.upm.operations.catalog.DataOrigin;
 import io.upm.operations.identity.Namesakes;
-import io.upm.operations.planner.NamespaceReader;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,8 +144,7 @@ public final class ClusterReader {
             .toList(),
         storesOf(namespace, schedules.getOrDefault(true, List.of())),
         set.flatMap(UnitSet::servedClone)
-            .flatMap(
-                _ -> new NamespaceReader(client, namespace).findIfReadable(Clone.class, name)));
+            .flatMap(_ -> new CloneLookup(client, namespace, name).find()));
   }
 
   /**

@@ -17,11 +17,11 @@ import io.upm.cli.text.FleetText;
 import io.upm.cli.text.StatusText;
 import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
 import io.upm.operations.fleet.FleetMember;
 import io.upm.operations.fleet.FleetSelection;
-import io.upm.operations.planner.NamespaceReader;
 import io.upm.operations.status.ClusterReader;
 import io.upm.operations.status.CrashLog;
 import io.upm.operations.status.StatusAssembly;
@@ -102,7 +102,7 @@ public final class StatusCommand extends BaseCommand {
       StatusView view =
           view(client, namespace, object, Instant.now())
               .orElseThrow(() ->
-                  new NamespaceReader(client, namespace).missingSet("UnitSet or topology", object));
+                  new CloneLookup(client, namespace, object).missingSet("UnitSet or topology"));
       print(view);
       return succeeds(view) ? ExitCodes.OK : ExitCodes.FAILURE;
     }
