@@ -6,24 +6,16 @@ import io.upm.api.Clone;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 
-/** Finds the Clone that has a UnitSet's name. */
-public record CloneLookup(KubernetesClient client, String namespace, String name) {
+/** Finds the Clones of a namespace, and relates them to their UnitSets and sources. */
+public record CloneLookup(NamespaceReader cluster) {
   /** Returns empty also if the user may not read Clones. */
-  public Optional<Clone> find() {
-    try {
-      return Optional.ofNullable(
-          client.resources(Clone.class).inNamespace(namespace).withName(name).get());
-    } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw e;
-      }
-      return Optional.empty();
-    }
+  public Optional<Clone> find(String name) {
+    return cluster.findIfReadable(Clone.class, name);
   }
 
   /** Returns the refusal for a UnitSet that doesn't exist. A Clone says why it has none. */
-  public ViewException missingSet(String what) {
-    return find()
+  public ViewException missingSet(String what, String name) {
+    return find(name)
         .map(Clone::getStatus)
         .map(status ->
             new ViewException(
@@ -32,6 +24,6 @@ public record CloneLookup(KubernetesClient client, String namespace, String name
                     .formatted(
                         name,
                         status.phase().isIdle() ? status.message() : "Its data are being copied.")))
-        .orElseGet(() -> ViewException.notFound(what, name, namespace));
+        .orElseGet(() -> ViewException.notFound(what, name, cluster.namespace()));
   }
 }

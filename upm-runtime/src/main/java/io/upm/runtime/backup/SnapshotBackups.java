@@ -3,7 +3,7 @@ package io.upm.runtime.backup;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.upm.api.Backup;
 import io.upm.api.BackupStatus;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.snapshot.SnapshotState;

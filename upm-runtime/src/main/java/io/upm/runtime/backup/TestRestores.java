@@ -12,7 +12,7 @@ import io.upm.api.TrialStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
 import io.upm.api.UnitSet;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.engine.DataCheck;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.engine.EngineRegistry;

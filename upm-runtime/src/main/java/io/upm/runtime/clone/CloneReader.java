@@ -27,7 +27,7 @@ import io.upm.operations.backup.Retention;
 import io.upm.operations.backup.SetDefinition;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.identity.Namesakes;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.status.ServiceRows;
 import io.upm.runtime.backup.TemporarySet;
 import io.upm.runtime.connection.GeneratedSecrets;
@@ -254,9 +254,7 @@ final class CloneReader {
 
   /** Returns the source, if this namespace may copy it. */
   private Optional<UnitSet> sourceSet() {
-    return NamespaceReader.ifReadable(
-            () -> source.find(UnitSet.class, resource.getSpec().unitSet()))
-        .flatMap(found -> found)
+    return source.findIfReadable(UnitSet.class, resource.getSpec().unitSet())
         .filter(set ->
             !resource.crossesNamespaces() || CloneSource.allows(cloneOf(set), own.namespace()));
   }

@@ -10,7 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ErrorBarrier;
 import io.upm.runtime.kube.ReconcilerEnvironment;

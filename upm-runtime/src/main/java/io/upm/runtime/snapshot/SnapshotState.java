@@ -1,7 +1,7 @@
 package io.upm.runtime.snapshot;
 
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

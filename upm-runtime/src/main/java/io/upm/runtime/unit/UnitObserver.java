@@ -14,7 +14,7 @@ import io.upm.api.Names;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitLabels;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.agent.AgentView;
 import io.upm.runtime.agent.Agents;
 import io.upm.runtime.agent.UnitKey;

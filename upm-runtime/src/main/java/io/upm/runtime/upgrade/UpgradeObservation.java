@@ -13,7 +13,7 @@ import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeSpec;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.backup.TemporarySet;
 import io.upm.runtime.engine.ActionSummary;
 import io.upm.runtime.engine.Engine;

@@ -10,7 +10,7 @@ import io.upm.api.Names;
 import io.upm.api.Upgrade;
 import io.upm.api.UpgradeProgressStatus;
 import io.upm.api.UpgradeProgressStatus.Phase;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import io.upm.runtime.engine.EngineRegistry;
 import io.upm.runtime.kube.Applier;
 import io.upm.runtime.kube.ErrorBarrier;

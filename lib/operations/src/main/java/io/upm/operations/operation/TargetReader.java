@@ -2,15 +2,14 @@ package io.upm.operations.operation;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.Names;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.Upgrade;
 import io.upm.operations.CloneLookup;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.status.ClusterReader;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +23,12 @@ public final class TargetReader {
 
   private final KubernetesClient client;
   private final String namespace;
+  private final NamespaceReader cluster;
 
   public TargetReader(KubernetesClient client, String namespace) {
     this.client = client;
     this.namespace = namespace;
+    this.cluster = new NamespaceReader(client, namespace);
   }
 
   /**
@@ -57,9 +58,10 @@ public final class TargetReader {
             ? null
             : client.resources(Unit.class).inNamespace(namespace).withName(name).get();
     if (unit == null) {
-      throw new CloneLookup(client, namespace, name)
+      throw new CloneLookup(cluster)
           .missingSet(
-              SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit");
+              SETS.contains(kind) ? "UnitSet" : UNITS.contains(kind) ? "Unit" : "UnitSet or Unit",
+              name);
     }
     return ofUnit(unit);
   }
@@ -68,24 +70,12 @@ public final class TargetReader {
   public Target writerOf(Target target) {
     return Optional.of(target)
         .filter(Target::whole)
-        .flatMap(_ -> findUpgrade(target.name()))
+        // A user who may connect needn't be allowed to read Upgrades.
+        .flatMap(_ -> cluster.findIfReadable(Upgrade.class, target.name()))
         .filter(upgrade -> !upgrade.ended() && upgrade.getStatus() != null)
         .filter(upgrade -> upgrade.getStatus().writer().equals(upgrade.copyName()))
         .map(upgrade -> find("unitset/" + upgrade.copyName()))
         .orElse(target);
-  }
-
-  /** A user who may connect needn't be allowed to read Upgrades. */
-  private Optional<Upgrade> findUpgrade(String name) {
-    try {
-      return Optional.ofNullable(
-          client.resources(Upgrade.class).inNamespace(namespace).withName(name).get());
-    } catch (KubernetesClientException e) {
-      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
-        throw e;
-      }
-      return Optional.empty();
-    }
   }
 
   /** Reads the target's current state. */

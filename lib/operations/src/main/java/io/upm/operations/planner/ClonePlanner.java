@@ -1,5 +1,6 @@
 package io.upm.operations.planner;
 
+import io.upm.operations.NamespaceReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -11,6 +11,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.spi.engine.SetGroup;
 import java.util.List;

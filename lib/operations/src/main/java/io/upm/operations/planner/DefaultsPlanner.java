@@ -6,6 +6,7 @@ import io.upm.api.ProxySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.operation.SetChangeProgress;
 import io.upm.operations.operation.SetEdit;

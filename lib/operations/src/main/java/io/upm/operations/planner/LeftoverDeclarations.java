@@ -3,6 +3,7 @@ package io.upm.operations.planner;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.upm.api.Database;
 import io.upm.api.DatabaseUser;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import java.util.Comparator;
 import java.util.List;

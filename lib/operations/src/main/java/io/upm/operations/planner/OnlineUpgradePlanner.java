@@ -16,6 +16,7 @@ import io.upm.api.UpgradeProgressStatus.Phase;
 import io.upm.api.UpgradeSpec;
 import io.upm.api.UpgradeSpec.Stage;
 import io.upm.operations.EngineCapabilities;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.operation.SetEdit;

@@ -13,6 +13,7 @@ import io.upm.api.RecoverySpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitStatus;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.RecoveryChoice;

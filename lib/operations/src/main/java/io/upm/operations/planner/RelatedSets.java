@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.api.EngineTraits;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.operation.TopologyFinder;
 import io.upm.operations.plan.GitOpsTools;

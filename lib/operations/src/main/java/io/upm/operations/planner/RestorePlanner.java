@@ -11,6 +11,7 @@ import io.upm.api.Names;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ShellWords;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.RestoreChoice;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.upm.api.EngineSpec;
 import io.upm.api.GrpcCall;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.PrimaryCall;

@@ -5,6 +5,7 @@ import io.upm.api.BackupStore;
 import io.upm.api.GrpcCall;
 import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.backup.RestoreChoice;
 import io.upm.operations.backup.Retention;
 import io.upm.operations.backup.SetDefinition;

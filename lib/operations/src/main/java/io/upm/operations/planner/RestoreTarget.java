@@ -8,6 +8,7 @@ import io.upm.api.GrpcCallStatus;
 import io.upm.api.Names;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import java.util.Map;
 import java.util.Optional;

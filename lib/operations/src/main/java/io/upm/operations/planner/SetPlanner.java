@@ -10,6 +10,7 @@ import io.upm.api.Owners;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpdateStrategySpec;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.Snapshot;
 import io.upm.operations.backup.LogFlush;
 import io.upm.operations.operation.SetChangeProgress;

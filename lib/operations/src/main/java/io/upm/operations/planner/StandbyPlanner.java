@@ -6,6 +6,7 @@ import io.upm.api.BackupStoreSpec;
 import io.upm.api.StandbyOfSpec;
 import io.upm.api.UnitSet;
 import io.upm.api.UnitSetSpec;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.operation.StandbySwitchover;
 import io.upm.operations.plan.GitOpsTools;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.upm.api.Names;
+import io.upm.operations.NamespaceReader;
 import io.upm.records.size.TypedSize;
 import java.util.Map;
 import java.util.Optional;

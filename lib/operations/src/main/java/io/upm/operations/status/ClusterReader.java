@@ -20,6 +20,7 @@ import io.upm.api.UnitSet;
 import io.upm.operations.CloneLookup;
 import io.upm.operations.Fields;
 import io.upm.operations.InstalledKinds;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.RelatedObjects;
 import io.upm.operations.Snapshot;
 import io.upm.operations.catalog.DataOrigin;
@@ -144,7 +145,7 @@ public final class ClusterReader {
             .toList(),
         storesOf(namespace, schedules.getOrDefault(true, List.of())),
         set.flatMap(UnitSet::servedClone)
-            .flatMap(_ -> new CloneLookup(client, namespace, name).find()));
+            .flatMap(_ -> new CloneLookup(new NamespaceReader(client, namespace)).find(name)));
   }
 
   /**

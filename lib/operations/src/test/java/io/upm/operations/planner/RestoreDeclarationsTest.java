@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
 import io.upm.api.Database;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.backup.RestoreChoice;
 import io.upm.operations.backup.SetDefinition;
 import io.upm.operations.catalog.StoredBackup;

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.BackupStore;
 import io.upm.api.UnitSet;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.RestoreChoice;
 import io.upm.operations.backup.SetDefinition;

@@ -18,6 +18,7 @@ import io.upm.cli.text.StatusText;
 import io.upm.cli.text.StatusText.Options;
 import io.upm.cli.text.Style;
 import io.upm.operations.CloneLookup;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
 import io.upm.operations.fleet.FleetMember;
@@ -102,7 +103,8 @@ public final class StatusCommand extends BaseCommand {
       StatusView view =
           view(client, namespace, object, Instant.now())
               .orElseThrow(() ->
-                  new CloneLookup(client, namespace, object).missingSet("UnitSet or topology"));
+                  new CloneLookup(new NamespaceReader(client, namespace))
+                      .missingSet("UnitSet or topology", object));
       print(view);
       return succeeds(view) ? ExitCodes.OK : ExitCodes.FAILURE;
     }

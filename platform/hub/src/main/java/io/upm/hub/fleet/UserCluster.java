@@ -15,7 +15,7 @@ import io.upm.link.AnswerLimits;
 import io.upm.link.GatewayRequest;
 import io.upm.link.GatewayResponse;
 import io.upm.link.ImpersonatedUser;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;

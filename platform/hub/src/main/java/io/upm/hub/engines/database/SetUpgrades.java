@@ -2,7 +2,7 @@ package io.upm.hub.engines.database;
 
 import io.upm.api.Upgrade;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.operations.planner.NamespaceReader;
+import io.upm.operations.NamespaceReader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.upm.operations.planner;
+package io.upm.operations;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.upm.api.BackupStoreSpec;
 import io.upm.api.Names;
 import io.upm.api.ProvisionSpec;
-import io.upm.operations.ViewException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what a planner needs from one namespace, with the user's rights. */
+/** Reads the objects of one namespace, with the user's rights. */
 public record NamespaceReader(KubernetesClient client, String namespace) {
 
   public <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
@@ -28,6 +27,11 @@ public record NamespaceReader(KubernetesClient client, String namespace) {
     return Optional.of(name)
         .filter(_ -> name.matches("[a-z0-9][-a-z0-9.]*"))
         .map(_ -> client.resources(type).inNamespace(namespace).withName(name).get());
+  }
+
+  /** Returns empty also if the user may not read this kind, or its CRD is missing. */
+  public <T extends HasMetadata> Optional<T> findIfReadable(Class<T> type, String name) {
+    return ifReadable(() -> find(type, name)).flatMap(found -> found);
   }
 
   public <T extends HasMetadata> T require(Class<T> type, String name) {
