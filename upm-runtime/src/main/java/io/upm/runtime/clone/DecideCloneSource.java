@@ -1,5 +1,6 @@
 package io.upm.runtime.clone;
 
+import io.upm.operations.planner.CloneObstacle;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -84,10 +85,13 @@ record DecideCloneSource(
         source.backups().stream()
             .filter(one -> one.getMetadata().getName().equals(spec().backup()))
             .findFirst();
-    if (spec().backup() != null && named.isEmpty()) {
+    Optional<CloneObstacle> refused =
+        CloneObstacle.find(
+            source.set(), spec().until(), spec().backup(), spec().via(), _ -> named.isPresent());
+    if (refused.isPresent()) {
       return run.fail(
-          "%s has no Backup %s. To list its backups, run: upm backups %1$s"
-              .formatted(source.name(), spec().backup()));
+          "%s To list its backups, run: upm backups %s"
+              .formatted(refused.get().message(), source.name()));
     }
     if (named.isPresent() && spec().until() == null) {
       return named.get().getSpec().takesSnapshot() && noSnapshots.isPresent()
@@ -119,11 +123,8 @@ record DecideCloneSource(
   private CloneDecision fromBucket(Optional<String> noSnapshots) {
     if (source.set().getSpec().backup() == null) {
       return run.fail(
-          spec().until() == null
-              ? "%s has no spec.backup to restore from, and no snapshots, because %s."
-                  .formatted(source.name(), noSnapshots.orElse(""))
-              : "%s has no spec.backup, whose logs a clone of an earlier time needs."
-                  .formatted(source.name()));
+          "%s has no spec.backup to restore from, and no snapshots, because %s."
+              .formatted(source.name(), noSnapshots.orElse("")));
     }
     String note =
         noSnapshots

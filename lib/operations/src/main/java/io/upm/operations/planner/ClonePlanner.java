@@ -1,5 +1,6 @@
 package io.upm.operations.planner;
 
+import io.upm.operations.CloneLookup;
 import io.upm.operations.NamespaceReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -75,7 +76,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
       requireSource(
           cluster.require(UnitSet.class, spec.unitSet()), spec.until(), spec.backup(), spec.via());
-      if (spec.mask() == null && findMasked(spec.unitSet()).isEmpty()) {
+      if (spec.mask() == null && new CloneLookup(cluster).findMasked(spec.unitSet()).isEmpty()) {
         plan.risk(
             Risk.Kind.WIDENS_ACCESS,
             "The clone is not masked, so any user with access to it can read all data of %s."
@@ -90,118 +91,20 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
         .write(ObjectWrite.create(Clone.class, clone));
   }
 
-  /**
-   * A choice that the source can't satisfy.
-   *
-   * @param field its name in the spec, which is also that of the tool's option
-   */
-  public record Obstacle(String field, String message) {}
-
-  /** Returns why a source can't be copied in this way, as far as that shows without an attempt. */
-  public Optional<Obstacle> findObstacle(
-      UnitSet source,
-      @Nullable String until,
-      @Nullable String backup,
-      CloneSpec.@Nullable Method via) {
-    String name = source.getMetadata().getName();
-    if (backup != null
-        && cluster
-            .find(Backup.class, backup)
-            .filter(one -> CatalogCodec.setOf(one).equals(name))
-            .isEmpty()) {
-      return Optional.of(new Obstacle("backup", "%s has no Backup %s.".formatted(name, backup)));
-    }
-    if (source.getSpec().backup() != null) {
-      return Optional.empty();
-    }
-    if (until != null) {
-      return Optional.of(
-          new Obstacle(
-              "until",
-              "%s has no scheduled backups. A clone of an earlier time needs their archived logs."
-                  .formatted(name)));
-    }
-    return Optional.of(
-            new Obstacle(
-                "via",
-                "%s has no scheduled backups, so the bucket has nothing to restore."
-                    .formatted(name)))
-        .filter(_ -> via == CloneSpec.Method.BUCKET && backup == null);
-  }
-
   private void requireSource(
       UnitSet source,
       @Nullable String until,
       @Nullable String backup,
       CloneSpec.@Nullable Method via) {
-    findObstacle(source, until, backup, via)
+    CloneObstacle.find(source, until, backup, via, CloneObstacle.backupsIn(cluster, source))
         .ifPresent(obstacle -> {
           throw ViewException.ofOption(
               ViewException.Kind.REFUSED, "--" + obstacle.field(), obstacle.message());
         });
   }
 
-  /**
-   * Returns the Clone of this name.
-   *
-   * @throws ViewException if there is none. For a source's name, the message lists its clones
-   */
-  public Clone require(String name) {
-    return cluster
-        .find(Clone.class, name)
-        .orElseThrow(() -> {
-          List<String> clones = clonesOf(cluster, name);
-          return new ViewException(
-              ViewException.Kind.NOT_FOUND,
-              clones.isEmpty()
-                  ? "Namespace %s has no Clone %s. To list its clones, run: upm clone -n %1$s"
-                      .formatted(cluster.namespace(), name)
-                  : "%s is a source, and not a clone. Name one of its clones: %s"
-                      .formatted(name, String.join(", ", clones)));
-        });
-  }
-
-  /** Whether a script masks a clone's data, in the clone itself or in its source. */
-  public static boolean isMasked(Clone clone) {
-    return clone.getSpec().mask() != null
-        || clone.crossesNamespaces()
-        || Optional.ofNullable(clone.getStatus())
-            .map(CloneStatus::data)
-            .filter(CloneStatus.CopiedData::masked)
-            .isPresent();
-  }
-
-  /**
-   * Returns the masked clone that a source's name stands for. A failed or expired Clone may have
-   * the name of another UnitSet, which it doesn't mask.
-   */
-  public Optional<Clone> findMasked(String name) {
-    return cluster
-        .find(Clone.class, name)
-        .filter(ClonePlanner::isMasked)
-        .filter(clone ->
-            cluster
-                .find(UnitSet.class, name)
-                .map(set -> owns(clone, set))
-                .orElse(!hasNoData(clone)));
-  }
-
-  /** Returns the UnitSet of a clone. It has none for a moment of each refresh. */
-  public Optional<UnitSet> findSet(Clone clone) {
-    return cluster
-        .find(UnitSet.class, clone.getMetadata().getName())
-        .filter(set -> owns(clone, set));
-  }
-
-  private static boolean owns(Clone clone, UnitSet set) {
-    return clone
-        .getMetadata()
-        .getUid()
-        .equals(set.getMetadata().getLabels().get(Names.LABEL_CLONE));
-  }
-
   private void requireFreeName(String name, Optional<Clone> existing) {
-    if (existing.filter(clone -> !hasNoData(clone)).isPresent()) {
+    if (existing.filter(clone -> !CloneLookup.hasNoData(clone)).isPresent()) {
       throw ViewException.withCommand(
           ViewException.Kind.REFUSED,
           "Clone %s exists already.".formatted(name),
@@ -215,10 +118,6 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
               .formatted(name),
           "A database with the name %s exists already.".formatted(name));
     }
-  }
-
-  private static boolean hasNoData(Clone clone) {
-    return clone.settled() && clone.getStatus().data() == null;
   }
 
   /**
@@ -263,7 +162,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
             && clone.settled()
             && clone.getStatus().hasFailed(),
         "The last copy has failed, and this one runs the same script.");
-    if (!hasNoData(clone)) {
+    if (!CloneLookup.hasNoData(clone)) {
       plan.risk(
           Risk.Kind.LOSES_DATA,
           "All changes that were made in %s are discarded, and its clients are disconnected once."
@@ -332,25 +231,18 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
 
   /** Warns that the clones of a set lose their source. */
   static void warnOfClones(NamespaceReader cluster, String source, OperationPlan plan) {
-    NamespaceReader.ifReadable(() -> clonesOf(cluster, source))
+    NamespaceReader.ifReadable(() -> new CloneLookup(cluster).clonesOf(source))
         .orElse(List.of())
         .forEach(name ->
             plan.warn(
                 "Its clone %s keeps its data, but can't be refreshed any more.".formatted(name)));
   }
 
-  private static List<String> clonesOf(NamespaceReader cluster, String source) {
-    return cluster.list(Clone.class, Map.of()).stream()
-        .filter(one -> !one.crossesNamespaces() && one.getSpec().unitSet().equals(source))
-        .map(one -> one.getMetadata().getName())
-        .toList();
-  }
-
   /** Plans the deletion of a clone with its set and its volumes. */
   public OperationPlan delete(Clone clone) {
     var plan = new OperationPlan().write(ObjectWrite.delete(clone));
     warnOfClones(cluster, clone.getMetadata().getName(), plan);
-    return hasNoData(clone) ? plan : plan.losesDataOf(clone.getMetadata().getName());
+    return CloneLookup.hasNoData(clone) ? plan : plan.losesDataOf(clone.getMetadata().getName());
   }
 
   /** It applies only to this very object, whose status may change meanwhile. */

@@ -14,6 +14,7 @@ import io.upm.cli.support.RefusalOverride;
 import io.upm.cli.support.UserTerminal;
 import io.upm.cli.support.WaitOptions;
 import io.upm.cli.text.CloneText;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.operation.GrowingPause;
 import io.upm.operations.operation.Poller;
 import io.upm.operations.planner.ClonePlanner;
@@ -159,7 +160,7 @@ public final class CloneCommand extends BaseCommand {
       } else if (second != null) {
         create(runner, planner.create(second, newSpec(first, mask)), second);
       } else {
-        change(runner, planner, planner.require(first), mask);
+        change(runner, planner, new CloneLookup(runner.cluster()).require(first), mask);
       }
       return ExitCodes.OK;
     }

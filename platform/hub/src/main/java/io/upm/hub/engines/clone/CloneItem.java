@@ -7,6 +7,7 @@ import io.upm.api.CloneStatus;
 import io.upm.hub.api.ObjectVersion;
 import io.upm.hub.fleet.EditedObject;
 import io.upm.hub.fleet.MaskScripts;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.planner.ClonePlanner;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +54,7 @@ public record CloneItem(
         clone.isMarkedForDeletion(),
         status.map(CloneStatus::message).orElse(""),
         status.filter(CloneStatus::hasFailed).isPresent(),
-        ClonePlanner.isMasked(clone),
+        CloneLookup.isMasked(clone),
         Optional.ofNullable(spec.mask()).map(MaskScripts::digest).orElse(null),
         status
             .map(CloneStatus::data)

@@ -1,5 +1,6 @@
 package io.upm.hub.engines.clone;
 
+import io.upm.operations.CloneLookup;
 import io.upm.api.Clone;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -38,6 +39,10 @@ public record CloneRoutes(RequestedSet.Finder sets) {
 
     String name() {
       return resource.getMetadata().getName();
+    }
+
+    CloneLookup lookup() {
+      return new CloneLookup(cluster.reader(project()));
     }
 
     ClonePlanner planner() {
@@ -122,7 +127,7 @@ public record CloneRoutes(RequestedSet.Finder sets) {
   /** Returns empty for a masked clone. The runtime copies nothing else from another project. */
   private static Optional<UnitSet> unmaskedSource(RequestedClone clone) {
     String source = clone.resource().getSpec().unitSet();
-    if (clone.resource().crossesNamespaces() || clone.planner().findMasked(source).isPresent()) {
+    if (clone.resource().crossesNamespaces() || clone.lookup().findMasked(source).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -182,7 +187,7 @@ public record CloneRoutes(RequestedSet.Finder sets) {
   public static PlannedChange deleting(PlannedChange change, Clone resource) {
     var clone = new RequestedClone(change.cluster(), resource);
     clone
-        .planner()
+        .lookup()
         .findSet(resource)
         .filter(set -> Boolean.TRUE.equals(set.getSpec().deletionProtection()))
         .ifPresent(_ -> {

@@ -16,6 +16,8 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.operations.CloneLookup;
+import io.upm.operations.planner.CloneObstacle;
 import io.upm.operations.planner.ClonePlanner;
 import java.time.Instant;
 import java.util.List;
@@ -153,12 +155,19 @@ final class NewCloneRequest {
       throw ApiProblem.invalid(
           MaskScripts.FIELD, "The plugin for %s can't mask data.".formatted(engine.displayName()));
     }
-    planner
-        .findObstacle(set, spec.until(), spec.backup(), spec.via())
+    CloneObstacle.find(
+            set,
+            spec.until(),
+            spec.backup(),
+            spec.via(),
+            CloneObstacle.backupsIn(planner.cluster(), set))
         .ifPresent(obstacle -> {
           throw ApiProblem.invalid(obstacle.field(), obstacle.message());
         });
-    return planner.findMasked(spec.unitSet()).map(HasMetadata.class::cast).orElse(set);
+    return new CloneLookup(planner.cluster())
+        .findMasked(spec.unitSet())
+        .map(HasMetadata.class::cast)
+        .orElse(set);
   }
 
   /** Returns empty if the user may not view that project. The runtime checks the same. */
@@ -173,7 +182,7 @@ final class NewCloneRequest {
       return Optional.empty();
     }
     return Optional.of(
-        new ClonePlanner(cluster.reader(other), planner.now())
+        new CloneLookup(cluster.reader(other))
             .findMasked(spec.unitSet())
             .filter(source -> source.getSpec().allowedNamespaces().contains(project))
             .orElseThrow(() ->
