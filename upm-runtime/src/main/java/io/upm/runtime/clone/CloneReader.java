@@ -108,7 +108,7 @@ final class CloneReader {
                       own.declaredFor(name(), DatabaseUser.class))
                   .toList());
       case CLEANUP -> {
-        CloneDecision decision = replacement.finish(TemporarySet.read(own, name()), isRouted());
+        CloneDecision decision = replacement.finish(TemporarySet.read(own, name()), this::isRouted);
         yield decision.attempt().step() == Step.DONE ? decision.with(cleanup(run)) : decision;
       }
       case DONE -> run.stay("");

@@ -1,5 +1,6 @@
 package io.upm.runtime.clone;
 
+import java.util.function.BooleanSupplier;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -255,13 +256,13 @@ record DecideReplacement(CloneRun run) {
           .noneMatch(one ->
               one.getKind().equals(copy.getKind())
                   && one.getMetadata().getName().equals(copy.getMetadata().getName()))) {
-        writes.add(new Write(Verb.CREATE, requestApply(copy, since)));
+        writes.add(new Write(Verb.CREATE, annotated(copy, Names.ANNOTATION_APPLY, since)));
       }
     }
     boolean areApplied = writes.isEmpty();
     for (UpmResource<?, ProvisionStatus> one : declared) {
       if (!since.equals(one.getMetadata().getAnnotations().get(Names.ANNOTATION_APPLY))) {
-        writes.add(new Write(Verb.MERGE_METADATA, requestApply(one, since)));
+        writes.add(new Write(Verb.MERGE_METADATA, annotated(one, Names.ANNOTATION_APPLY, since)));
       }
       areApplied &= isAppliedSince(one.getStatus(), since);
     }
@@ -275,30 +276,27 @@ record DecideReplacement(CloneRun run) {
   /**
    * Lets clients in, and ends the attempt once they can connect.
    *
-   * @param isRouted whether the read-write Service has an endpoint
+   * @param isRouted whether the read-write Service has an endpoint; asked only for a ready set
    */
-  CloneDecision finish(TemporarySet own, boolean isRouted) {
+  CloneDecision finish(TemporarySet own, BooleanSupplier isRouted) {
     Optional<UnitSet> set =
         own.set().filter(one -> run.data().isPresent() && Owners.controls(run.resource(), one));
     CloneDecision waiting = run.stay("routing its Service");
     if (set.filter(UnitSet::awaitsUsers).isPresent()) {
       return waiting.with(List.of(awaitUsers(set.get(), "false")));
     }
-    return set.isPresent() && own.isReady() && !isRouted && !run.hasLasted(ROUTING_TIMEOUT)
+    return set.isPresent() && own.isReady() && !isRouted.getAsBoolean() && !run.hasLasted(ROUTING_TIMEOUT)
         ? waiting
         : run.enter(Step.DONE, /* copy= */ null, /* from= */ null);
   }
 
   private static Write awaitUsers(UnitSet set, String value) {
-    set.setMetadata(
-        set.getMetadata().edit().addToAnnotations(Names.ANNOTATION_AWAITS_USERS, value).build());
-    return new Write(Verb.MERGE_METADATA, set);
+    return new Write(Verb.MERGE_METADATA, annotated(set, Names.ANNOTATION_AWAITS_USERS, value));
   }
 
-  private static HasMetadata requestApply(HasMetadata declaration, String time) {
-    declaration.setMetadata(
-        declaration.getMetadata().edit().addToAnnotations(Names.ANNOTATION_APPLY, time).build());
-    return declaration;
+  private static HasMetadata annotated(HasMetadata object, String key, String value) {
+    object.setMetadata(object.getMetadata().edit().addToAnnotations(key, value).build());
+    return object;
   }
 
   private static boolean isAppliedSince(@Nullable ProvisionStatus status, String time) {
