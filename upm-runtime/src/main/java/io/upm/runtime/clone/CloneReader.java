@@ -22,12 +22,12 @@ import io.upm.api.ProvisionStatus;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.api.UpmResource;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.backup.PrimaryCall;
 import io.upm.operations.backup.Retention;
 import io.upm.operations.backup.SetDefinition;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.identity.Namesakes;
-import io.upm.operations.NamespaceReader;
 import io.upm.operations.status.ServiceRows;
 import io.upm.runtime.backup.TemporarySet;
 import io.upm.runtime.connection.GeneratedSecrets;
@@ -158,12 +158,12 @@ final class CloneReader {
     Engine engine = engineOf(set).orElse(null);
     Optional<Clone> asClone = cloneOf(set);
     if (engine == null) {
-      return run.stay("waiting for the plugin of " + set.getSpec().type());
+      return run.stay("the plugin of %s is not active yet".formatted(set.getSpec().type()));
     }
     if (asClone
         .map(one -> one.getStatus() == null || one.getStatus().phase() == Phase.CREATING)
         .orElse(false)) {
-      return run.stay("waiting until the clone %s is ready".formatted(sourceName));
+      return run.stay("the clone %s is not ready yet".formatted(sourceName));
     }
     List<Unit> units = source.list(Unit.class, Map.of(Names.LABEL_SET, sourceName));
     List<Backup> all = source.list(Backup.class, Map.of());
@@ -254,7 +254,8 @@ final class CloneReader {
 
   /** Returns the source, if this namespace may copy it. */
   private Optional<UnitSet> sourceSet() {
-    return source.findIfReadable(UnitSet.class, resource.getSpec().unitSet())
+    return source
+        .findIfReadable(UnitSet.class, resource.getSpec().unitSet())
         .filter(set ->
             !resource.crossesNamespaces() || CloneSource.allows(cloneOf(set), own.namespace()));
   }

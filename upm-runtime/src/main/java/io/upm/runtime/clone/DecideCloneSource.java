@@ -1,6 +1,5 @@
 package io.upm.runtime.clone;
 
-import io.upm.operations.planner.CloneObstacle;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -26,6 +25,7 @@ import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.RecoveryWindow;
 import io.upm.operations.catalog.StoredBackup;
 import io.upm.operations.catalog.StoredSet;
+import io.upm.operations.planner.CloneObstacle;
 import io.upm.records.catalog.OmittedRows;
 import io.upm.records.time.TypedTime;
 import io.upm.runtime.backup.ResolvedBackup;
@@ -145,7 +145,7 @@ record DecideCloneSource(
     if (source.catalog().bases().isEmpty()
         && source.backups().stream()
             .anyMatch(one -> one.getStatus() == null || !one.getStatus().finished())) {
-      return run.stay("waiting for the first backup of " + source.name());
+      return run.stay("the first backup of %s has not finished yet".formatted(source.name()));
     }
     return source.archivesLogs()
         ? afterFlush(note, noSnapshots)

@@ -1,6 +1,5 @@
 package io.upm.runtime.clone;
 
-import java.util.function.BooleanSupplier;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +106,8 @@ record DecideReplacement(CloneRun run) {
     }
     Optional<SnapshotState> pending = states.stream().filter(state -> !state.isReady()).findFirst();
     if (!writes.isEmpty() || pending.isPresent()) {
-      return run.stay(pending.map(SnapshotState::progress).orElse("taking snapshots")).with(writes);
+      return run.stay("taking snapshots" + pending.map(one -> ": " + one.progress()).orElse(""))
+          .with(writes);
     }
     if (run.resource().crossesNamespaces() && bound.isEmpty()) {
       return run.stay("passing the snapshot to the clone's namespace")
@@ -148,7 +149,7 @@ record DecideReplacement(CloneRun run) {
                   .filter(owner -> owner.getKind().equals(run.resource().getKind()))
                   .isPresent();
       return isLeaving
-          ? run.stay("waiting until the previous UnitSet %s is deleted".formatted(run.name()))
+          ? run.stay("deleting the previous UnitSet %s".formatted(run.name()))
           : run.fail(
               "UnitSet %s exists already, and a clone never overwrites data. Use another name."
                   .formatted(run.name()));
@@ -285,7 +286,10 @@ record DecideReplacement(CloneRun run) {
     if (set.filter(UnitSet::awaitsUsers).isPresent()) {
       return waiting.with(List.of(awaitUsers(set.get(), "false")));
     }
-    return set.isPresent() && own.isReady() && !isRouted.getAsBoolean() && !run.hasLasted(ROUTING_TIMEOUT)
+    return set.isPresent()
+            && own.isReady()
+            && !isRouted.getAsBoolean()
+            && !run.hasLasted(ROUTING_TIMEOUT)
         ? waiting
         : run.enter(Step.DONE, /* copy= */ null, /* from= */ null);
   }

@@ -89,11 +89,11 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
             .orElse(null);
     if (backup == null) {
       return steps.stay(
-          "waiting for a full backup of the current version. To take one, run: upm backup %s -n %s"
+          "the current version has no full backup yet. To take one, run: upm backup %s -n %s"
               .formatted(original.name(), original.set().getMetadata().getNamespace()));
     }
     if (!rehearses() && !original.isSettled()) {
-      return steps.stay("waiting until %s is ready".formatted(original.name()));
+      return steps.stay("%s is not ready yet".formatted(original.name()));
     }
     if (!engine.actions().contains(Action.CHECK.id())) {
       return begin(backup, List.of());
@@ -169,7 +169,7 @@ record DecideCopy(UpgradeSteps steps, UpgradeSide original, EngineFacts engine) 
     return steps
         .repeatAfter(
             CHECK_INTERVAL,
-            "waiting until %s runs with these spec.parameters, which need a restart: %s"
+            "%s does not yet run with these spec.parameters, which need a restart: %s"
                 .formatted(original.name(), needed))
         .with(next -> next.requiredParameters = findings.parameters());
   }

@@ -172,7 +172,7 @@ record DecideMove(UpgradeSteps steps, UpgradeSide original, UpgradeSide copy) {
     updateCopy();
     // Only the writer's own backups can restore a time at which it took the writes.
     if (fenced().equals(copy) && steps.observed.newestBackup(copy, _ -> true).isEmpty()) {
-      return steps.stay("waiting for the first backup of " + copy.name());
+      return steps.stay("%s has no backup yet".formatted(copy.name()));
     }
     return steps.after(
         steps.run(Action.PREPARE, fenced(), Optional.of(writer()), /* maxAttempts= */ 1),

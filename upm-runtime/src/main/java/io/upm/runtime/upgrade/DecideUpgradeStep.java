@@ -95,7 +95,8 @@ record DecideUpgradeStep(UpgradeSteps steps) {
     return observed
         .engine()
         .map(engine -> new DecideCopy(steps, original, engine).decide())
-        .orElseGet(() -> steps.stay("waiting for the plugin of " + original.spec().type()));
+        .orElseGet(() ->
+            steps.stay("the plugin of %s is not active yet".formatted(original.spec().type())));
   }
 
   private UpgradeProgressStatus withoutCopy(UpgradeSide original) {
@@ -163,8 +164,7 @@ record DecideUpgradeStep(UpgradeSteps steps) {
   /** Returns the first unit's state that is not done. */
   private State cleanUpUnits(UpgradeSide writer) {
     if (writer.primary().isEmpty()) {
-      return new Running(
-          "waiting until %s has a ready primary".formatted(writer.name()), List.of());
+      return new Running("%s has no ready primary yet".formatted(writer.name()), List.of());
     }
     List<State> states =
         IntStream.range(0, writer.spec().units())

@@ -13,7 +13,8 @@ public final class Poller {
    *
    * @param value the observed state
    * @param done whether the awaited state is reached
-   * @param message a short progress message, which is printed once; empty for none
+   * @param message a short progress message, which is printed once after "waiting: "; empty for
+   *     none
    * @param step what is printed instead while the message reports a problem that may be transient
    */
   public record Result<T>(T value, boolean done, String message, String step) {
@@ -73,7 +74,7 @@ public final class Poller {
       String line =
           isLast || problems.hasLasted(result.message()) ? result.message() : result.step();
       if (!line.equals(printed) && !line.isEmpty()) {
-        progress.println((result.done() || line.startsWith("waiting ") ? "" : "waiting: ") + line);
+        progress.println((result.done() ? "" : "waiting: ") + line);
         progress.flush();
         printed = line;
       }

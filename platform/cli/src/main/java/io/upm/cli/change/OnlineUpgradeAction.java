@@ -300,7 +300,7 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
 
   private static String progress(Upgrade upgrade) {
     return upgrade.getStatus() == null
-        ? "waiting for the UPM runtime"
+        ? "the UPM runtime has not observed it yet"
         : upgrade.getStatus().message();
   }
 
