@@ -35,11 +35,11 @@ export function RemedyButton({ remedy: { operation, page, parameters = {} }, onO
     </ActionButton>
   );
   if (page === 'spec') return button(t('manifest.edit'), notOwner, () => open({ kind: 'spec' }));
+  if (page === 'clone') return button(t('clones.refresh'), notOwner, () => openClone('refresh'));
   if (page) {
     const to = databasePath(path, page) + (parameters.unit ? `?units=${parameters.unit}` : '');
     return button(t(`remedy.${page}`), false, () => void navigate(to));
   }
-  if (operation === 'refresh-clone') return button(t('clones.refresh'), notOwner, () => openClone('refresh'));
   const offer = offers?.find(({ id }) => id === operation);
   return (
     offer &&

@@ -3692,7 +3692,7 @@ components:
         operation: {type: string, description: The id of an operation of the same UnitSet.}
         page:
           type: string
-          enum: [spec, parameters, backups, access, operations, activity, logs]
+          enum: [spec, parameters, backups, access, operations, activity, logs, clone]
           description: 'The part of the UnitSet that has the cause, or the settings to change.'
         parameters: {type: object, additionalProperties: {type: string}, description: 'The operation''s fields to fill in, or the unit that the page shows.'}
     UnitSetDetail:

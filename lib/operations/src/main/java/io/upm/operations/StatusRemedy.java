@@ -31,7 +31,10 @@ public record StatusRemedy(
     @JsonProperty("activity")
     ACTIVITY,
     @JsonProperty("logs")
-    LOGS
+    LOGS,
+    /** The Clone that the UnitSet belongs to, which can be refreshed. */
+    @JsonProperty("clone")
+    CLONE
   }
 
   public StatusRemedy {

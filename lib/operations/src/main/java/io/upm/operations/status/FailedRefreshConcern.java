@@ -31,6 +31,6 @@ final class FailedRefreshConcern {
                             clone.getMetadata().getName(),
                             clone.getSpec().mask() == null ? "" : " --mask FILE",
                             clone.getMetadata().getNamespace()))
-                .withRemedies(List.of(StatusRemedy.run("refresh-clone"))));
+                .withRemedies(List.of(StatusRemedy.open(StatusRemedy.Page.CLONE))));
   }
 }
