@@ -119,7 +119,7 @@ export function DatabaseHeader({ tab }: { tab: string }) {
 
 function MoreActions({ offers }: { offers: OperationOffer[] }) {
   const { t } = useTranslation('database');
-  const { path, open } = useDatabase();
+  const { path, detail, open, openClone } = useDatabase();
   const navigate = useNavigate();
   const manyClusters = useHasManyClusters();
   const { titleOf } = useOfferText();
@@ -137,7 +137,8 @@ function MoreActions({ offers }: { offers: OperationOffer[] }) {
         setOpen(false);
         // The dialog returns the focus to the element that had it, and the menu's items are gone by then.
         toggle.current?.focus();
-        open(dialog);
+        if (dialog.kind === 'delete' && detail.asClone) openClone('delete');
+        else open(dialog);
       }}
     >
       {label}

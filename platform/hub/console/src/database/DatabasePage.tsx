@@ -61,7 +61,9 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
       <OwnClone path={path} clone={clone} onOpen={openClone} />
     </Suspense>
   );
-  if (!clone && cloneChange) openClone(undefined);
+  // The menu is there before the clone has been read.
+  const dialogClone = clone ?? (gone ? undefined : query.data?.asClone);
+  if (!dialogClone && cloneChange) openClone(undefined);
   const content =
     hasNoSet && clone ? (
       <>
@@ -98,9 +100,10 @@ function Database({ path, tab }: { path: UnitSetRef; tab: string }) {
     <>
       {content}
       <Suspense>
-        {clone && cloneChange && (
+        {dialogClone && cloneChange && (
           <CloneDialog
-            {...{ path, clone }}
+            path={path}
+            clone={dialogClone}
             change={cloneChange}
             onDeleted={() => void navigate('/databases')}
             onClose={() => openClone(undefined)}

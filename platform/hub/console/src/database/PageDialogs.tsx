@@ -11,7 +11,6 @@ import { TextField } from '../shared/Field';
 import { keys } from '../shared/keys';
 import { useApi } from '../shared/queries';
 import { QueryState } from '../shared/QueryState';
-import { DeleteCloneDialog } from './clones/dialogs';
 import { useDatabase, type PageDialog } from './context';
 import { OperationDialog } from './operations/OperationDialog';
 import { ChoiceField } from '../shared/ChoiceField';
@@ -23,9 +22,6 @@ interface Props {
 }
 
 export default function PageDialogs({ dialog, onClose }: Props & { dialog: PageDialog }) {
-  const { path, detail } = useDatabase();
-  const { asClone } = detail;
-  const navigate = useNavigate();
   switch (dialog.kind) {
     case 'operation':
       return (
@@ -36,11 +32,7 @@ export default function PageDialogs({ dialog, onClose }: Props & { dialog: PageD
     case 'spec':
       return <SpecDialog onClose={onClose} />;
     case 'delete':
-      return asClone ? (
-        <DeleteCloneDialog path={path} clone={asClone} onDone={() => void navigate('/databases')} onClose={onClose} />
-      ) : (
-        <DeleteDialog onClose={onClose} />
-      );
+      return <DeleteDialog onClose={onClose} />;
   }
 }
 

@@ -5,9 +5,9 @@ import type { Values } from '../forms/schema';
 import { keys, type UnitSetRef } from '../shared/keys';
 import { useApi, useEngine } from '../shared/queries';
 
-/** The dialogs that several tabs open. */
 export type CloneChange = 'refresh' | 'expiry' | 'delete';
 
+/** The dialogs that several tabs open. */
 export type PageDialog =
   { kind: 'operation'; operation: string; values?: Values } | { kind: 'manifest' | 'spec' | 'delete' };
 

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { Option } from '../shared/Field';
 import { NONE, useFormat } from '../shared/format';
 import { useReadinessTone } from './context';
+import { isFenced } from './roles';
 import { Message } from '../shared/Message';
 
 interface ControlProps<T> {
@@ -47,13 +48,12 @@ export function PhaseLabel({ phase, percent }: { phase: string; percent?: number
 }
 
 export function Readiness({ ready, text }: { ready: boolean; text?: string }) {
-  const isFenced = text === 'fenced';
-  const tone = useReadinessTone(ready && !isFenced);
+  const tone = useReadinessTone(ready && !isFenced(text));
   const { t } = useTranslation('database');
   return (
     <span className="upm-db-readiness">
       <span className={`upm-db-dot upm-db-${tone}`} />
-      {ready ? t(isFenced ? 'unit.fenced' : 'unit.ready') : text || t('unit.notReady')}
+      {ready ? t(isFenced(text) ? 'unit.fenced' : 'unit.ready') : text || t('unit.notReady')}
     </span>
   );
 }

@@ -11,3 +11,6 @@ export function useRoleName(): (role: string) => string {
 
 /** A sharded database has several units with such a role, and no single primary. */
 export const isWriter = (role: string) => /^(primary|source|leader)$/i.test(role);
+
+/** A fenced unit is ready, but serves no clients. */
+export const isFenced = (state?: string) => state === 'fenced';

@@ -13,7 +13,7 @@ import { TextField } from './Field';
 import { useForm } from './form';
 import { findObstacle } from './obstacle';
 import { Loading } from './QueryState';
-import { hasEnded, sendWith, type Edit } from './edit';
+import { sendWith, type Edit } from './edit';
 import { useWrite } from './write';
 
 export interface ChangeDialogProps {
@@ -91,11 +91,10 @@ export function ChangeDialog({
   const error = apply.error ?? (hasForm ? onSubmit.error : onOpen.error);
   const busy = onSubmit.isPending || onOpen.isFetching || apply.isPending;
   const obstacle = planned && findObstacle(planned, typed, justification);
-  const reopen = hasEnded(edit) ? t('conflict.reopen') : undefined;
   const blocker = planned
     ? reviewObstacle || (obstacle && t(obstacle, { text: planned.confirmation, tool: planned.managedBy }))
     : incomplete;
-  const disabledReason = reopen ?? blocker;
+  const disabledReason = edit?.ended ?? blocker;
   const risky = danger || planned?.mayLoseData || isEmergency(planned?.approval, justification);
   const requesting = requestLabel(planned?.approval, justification);
   const applyLabel = requesting ? t(requesting) : submitLabel;
@@ -144,9 +143,8 @@ export function ChangeDialog({
 
   return (
     <Dialog
-      {...{ title, description, error, footer, onClose }}
+      {...{ title, description, error, edit, footer, onClose }}
       danger={risky}
-      conflict={edit?.conflict && { ...edit.conflict, advice: reopen }}
       step={planned ? 'review' : 'form'}
       onSubmit={submit}
     >

@@ -8,9 +8,6 @@ import { ProblemAlert } from './QueryState';
 import type { Edit } from './edit';
 import { FieldChanges } from './FieldChanges';
 
-/** @property advice replaces the usual one, which is for a form */
-type ShownConflict = NonNullable<Edit['conflict']> & { advice?: string };
-
 interface Props {
   title: string;
   description?: ReactNode;
@@ -18,7 +15,7 @@ interface Props {
   size?: 'small' | 'medium' | 'large';
   error?: ApiError | null;
   /** What others have changed, if that is the error. */
-  conflict?: ShownConflict;
+  edit?: Edit;
   /** A change of this value moves the focus to the new content. */
   step?: string;
   /** Gets the id of the form, for the submit button. */
@@ -28,12 +25,14 @@ interface Props {
   children: ReactNode;
 }
 
-function Conflict({ changes, isDeleted, advice }: ShownConflict) {
+function Conflict({ edit: { conflict, ended } }: { edit: Edit }) {
   const { t } = useTranslation();
+  if (!conflict) return null;
+  const { changes, isDeleted } = conflict;
   return (
     <div className="upm-stack upm-tight">
       {changes.length > 0 && <FieldChanges label={t('conflict.changes')} changes={changes} hasLocalTimes />}
-      <p>{advice ?? (isDeleted ? t('conflict.deleted') : t('conflict.kept'))}</p>
+      <p>{ended ?? (isDeleted ? t('conflict.deleted') : t('conflict.kept'))}</p>
     </div>
   );
 }
@@ -45,7 +44,7 @@ export function Dialog({
   danger,
   size = 'medium',
   error,
-  conflict,
+  edit,
   step,
   footer,
   onSubmit,
@@ -95,7 +94,7 @@ export function Dialog({
             }
           >
             <ProblemAlert error={error} onRemedy={onClose} />
-            {error?.etag && conflict && <Conflict {...conflict} />}
+            {error?.etag && edit && <Conflict edit={edit} />}
             <FieldErrors value={error?.errors ?? []}>{children}</FieldErrors>
           </Form>
         </div>

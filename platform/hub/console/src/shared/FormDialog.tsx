@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from './ActionButton';
 import { Dialog } from './Dialog';
-import { hasEnded, sendWith, type Edit } from './edit';
+import { sendWith, type Edit } from './edit';
 import { refreshAll } from './queries';
 import { notify } from './Toasts';
 import { useWrite, type WriteHeaders } from './write';
@@ -54,13 +54,11 @@ export function FormDialog<T>({
       onDone?.(data);
     },
   });
-  const isOutdated = hasEnded(edit);
-  const blocker = isOutdated ? t('conflict.reopen') : incomplete;
+  const blocker = edit?.ended ?? incomplete;
   return (
     <Dialog
-      {...{ title, danger, size, onClose }}
+      {...{ title, danger, size, edit, onClose }}
       error={write.error}
-      conflict={edit?.conflict && { ...edit.conflict, advice: isOutdated ? t('conflict.reopen') : undefined }}
       onSubmit={() => !blocker && write.mutate()}
       footer={(form) => (
         <>

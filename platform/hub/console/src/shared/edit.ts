@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import type { FieldChange } from '../api';
 import { differences } from './differences';
 import { mergeValues } from './merge';
@@ -15,8 +16,8 @@ export interface Edit {
   send: <T>(request: (headers: WriteHeaders) => Promise<T>) => Promise<T>;
   /** After a conflict: what others have changed, or nothing if they have deleted the object. */
   conflict?: { changes: FieldChange[]; isDeleted: boolean };
-  /** A deletion has no input to keep, and a second attempt would hit an object that the user hasn't seen. */
-  endsAtConflict?: boolean;
+  /** Set once the dialog can only be closed: what the user can do then. */
+  ended?: string;
 }
 
 type Versioned = { etag: string } | undefined;
@@ -47,13 +48,15 @@ export function useEdit<Item extends Versioned>(item: Item, onRebase?: (before: 
   return { base, conflict, send };
 }
 
-/** Ties a deletion to the object that the user has seen. After a conflict, the dialog must be opened again. */
+/**
+ * Ties a deletion to the object that the user has seen. A conflict ends it: it has no input to keep, and a second
+ * attempt would hit an object that the user hasn't seen.
+ */
 export function useDeletion(item: Versioned): Edit {
-  return { ...useEdit(item), endsAtConflict: true };
+  const { t } = useTranslation();
+  const edit = useEdit(item);
+  return { ...edit, ended: edit.conflict && t('conflict.reopen') };
 }
-
-/** Whether a dialog can only be closed. */
-export const hasEnded = (edit?: Edit) => Boolean(edit?.endsAtConflict && edit.conflict);
 
 /** A form that edits an object. After a conflict, it has both the user's changes and the colleague's. */
 export function useEditForm<Item extends Versioned, T extends object>(

@@ -135,7 +135,7 @@ function ExpiryDialog({ path, clone, onClose }: Props) {
   );
 }
 
-export function DeleteCloneDialog({ path, clone, onClose, onDone }: Props & { onDone?: () => void }) {
+function DeleteCloneDialog({ path, clone, onClose, onDone }: Props & { onDone?: () => void }) {
   const { t } = useTranslation('database');
   return (
     <ChangeDialog

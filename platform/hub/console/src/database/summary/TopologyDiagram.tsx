@@ -9,13 +9,11 @@ import type { ServiceStatus, Status, UnitStatus } from '../../api';
 import { databasePath } from '../../shared/paths';
 import { useDatabase, useReadinessTone } from '../context';
 import { Readiness } from '../controls';
-import { isWriter, useRoleName } from '../roles';
+import { isFenced, isWriter, useRoleName } from '../roles';
 import { useWidth } from '../useWidth';
 import { layOut, type Box, type Card } from './layout';
 
 const place = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
-
-const isFenced = (unit: UnitStatus) => unit.state === 'fenced';
 
 /** Draws the topology as a list of cards over an SVG of their edges, so that its text can be read and selected. */
 export function TopologyDiagram() {
@@ -33,7 +31,7 @@ export function TopologyDiagram() {
     },
     availableWidth - 32,
   );
-  const replicates = status.units.some((unit) => unit.name !== row.primary && !isFenced(unit));
+  const replicates = status.units.some((unit) => unit.name !== row.primary && !isFenced(unit.state));
   const content = ({ kind, name }: Card) => {
     if (kind === 'proxy') return proxy && <ProxyCard proxy={proxy} />;
     const unit = kind === 'unit' && status.units.find((one) => one.name === name);
@@ -104,7 +102,7 @@ function UnitCard({ unit }: { unit: UnitStatus }) {
   const { t } = useTranslation('database');
   const { row } = useDatabase().detail;
   const role = useRoleName()(unit.role);
-  const tone = useReadinessTone(unit.ready && !isFenced(unit));
+  const tone = useReadinessTone(unit.ready && !isFenced(unit.state));
   return (
     <div className={`upm-db-node upm-db-${tone}`}>
       <strong title={unit.name}>
