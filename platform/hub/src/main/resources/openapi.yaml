@@ -4929,7 +4929,7 @@ components:
         outcome:
           type: string
           enum: [started, succeeded, deferred, failed, denied]
-          description: started means that the change is still being carried out, or that its result is not known. deferred means that its rollout was left to the maintenance window.
+          description: started means that the change is still being carried out, or that its result is not known. deferred means that its rollout waits for the maintenance window.
         message: {type: string}
         hash: {type: string}
     AuditList:

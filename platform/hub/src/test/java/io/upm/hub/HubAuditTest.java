@@ -9,6 +9,7 @@ import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.api.AuditTrail.Intent;
+import io.upm.hub.api.AuditTrail.Outcome.State;
 import io.upm.hub.api.Caller;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,21 @@ class HubAuditTest extends WithRunningHub {
 
     second.get(outcome).problem(Reason.NOT_FOUND);
     second.get(startChangeOfAda()).ok();
+  }
+
+  @Test
+  void aDeferredEntryGetsItsFinalOutcome() {
+    var intent = new Intent("operation.resize", "local", "shop", "orders", "Resize.", "");
+    long entry = fixture.features.audit.start(ADA, intent, number -> number);
+
+    assertThat(
+            Stream.of(State.DEFERRED, State.RUNNING, State.SUCCEEDED, State.DEFERRED, State.FAILED)
+                .map(state -> {
+                  fixture.features.audit.report(entry, new AuditTrail.Outcome(state, ""));
+                  return admin.get("/audit?filter=object:orders").each("outcome").getFirst();
+                }))
+        .containsExactly("deferred", "deferred", "succeeded", "succeeded", "succeeded");
+    assertThat(admin.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
   }
 
   /** Returns the path of its outcome. */

@@ -42,7 +42,7 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   }
 
   @Test
-  void aChangeThatWaitsForTheMaintenanceWindowHasNotSucceeded() {
+  void aChangeThatWaitsForTheMaintenanceWindowSucceedsOnlyInIt() {
     JsonNode change =
         owner
             .post(
@@ -62,6 +62,16 @@ abstract class OutcomeApiCases extends OnRecordedHub {
     eventually(() ->
         assertHas(owner.get("/me/changes/" + change.path("id")).ok(), "{'state':'deferred'}"));
     assertHas(entryOf(change), "{'outcome':'deferred'}");
+
+    patch(
+        "shop/unitsets/orders/status",
+        """
+        {'status':{'conditions':[
+          {'type':'Ready','status':'True','reason':'Ready','message':'','lastTransitionTime':'2027-01-01T00:00:00Z'},
+          {'type':'Progressing','status':'False','reason':'Settled','message':'','lastTransitionTime':'2027-01-03T00:00:00Z'}]}}
+        """);
+
+    eventually(() -> assertHas(entryOf(change), "{'outcome':'succeeded'}"));
   }
 
   @Test

@@ -34,7 +34,7 @@ public interface AuditTrail {
     public static final Outcome RUNNING =
         new Outcome(State.RUNNING, "The change was accepted, and UPM is carrying it out.");
 
-    /** Only the first state can change. */
+    /** Only a running or deferred change gets another state. */
     public enum State {
       @JsonProperty("running")
       RUNNING,

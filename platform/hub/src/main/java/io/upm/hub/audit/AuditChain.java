@@ -70,14 +70,14 @@ final class AuditChain {
     }
   }
 
-  /** Does nothing if the intent has this outcome already, or a final one. */
+  /** Does nothing if the intent has this outcome already, or one that comes after it. */
   static void appendOutcome(Handle handle, AuditRow row) {
-    if (!exists(
-        handle,
-        "completes = ? AND (outcome = ? OR outcome <> ?)",
-        row.completes(),
-        row.outcome(),
-        AuditRow.ACCEPTED)) {
+    if (handle
+        .select("SELECT outcome FROM audit_log WHERE completes = ?", row.completes())
+        .mapTo(String.class)
+        .list()
+        .stream()
+        .allMatch(row::replaces)) {
       append(handle, row);
     }
   }

@@ -33,7 +33,7 @@ record AuditRow(
   static final String FAILED = "failed";
   static final String DENIED = "denied";
 
-  /** The only outcome that a later row replaces. The API shows it as {@link #STARTED}. */
+  /** The outcome of a change that goes on. The API shows it as {@link #STARTED}. */
   static final String ACCEPTED = "accepted";
 
   /** The stored outcomes of the states that are known. */
@@ -100,6 +100,19 @@ record AuditRow(
             row.getString("diff")),
         row.getString("outcome"),
         row.getString("message"));
+  }
+
+  /** A change is accepted, may then be deferred, and then gets its final outcome. */
+  boolean replaces(String earlierOutcome) {
+    return stage(earlierOutcome) < stage(outcome);
+  }
+
+  private static int stage(String outcome) {
+    return switch (outcome) {
+      case ACCEPTED -> 0;
+      case DEFERRED -> 1;
+      default -> 2;
+    };
   }
 
   /** Returns the columns that the hash covers, in the table's order. */

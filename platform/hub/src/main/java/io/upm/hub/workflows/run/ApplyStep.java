@@ -226,7 +226,8 @@ record ApplyStep(
       services
           .database()
           .change(
-              OutcomeWatcher.insertion(services, journal.auditEntry(), caller, journal.result()));
+              FollowedChanges.of(services)
+                  .insertion(journal.auditEntry(), caller.name(), journal.result()));
       services.audit().report(journal.auditEntry(), AuditTrail.Outcome.RUNNING);
     } else {
       services.audit().complete(journal.auditEntry(), null);

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param result has the change's cluster, project, object and {@link WrittenObject}s
  */
 record ChangeEffect(StepRoutes routes, JsonNode result) {
+  /** The field of a result with the time at which its rollout was last seen to be deferred. */
+  static final String LAST_DEFERRED = "lastDeferred";
+
   WrittenObject.Progress check(Caller caller) {
     List<WrittenObject> written = WrittenObject.allIn(result);
     if (written.isEmpty()) {
@@ -87,15 +90,36 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
 
   /** The change of a proxy is written to its database's UnitSet. */
   private WrittenObject.Progress checkRollout(List<WrittenObject> written, Caller caller) {
-    Optional<String> changed =
-        written.stream()
-            .filter(object -> object.kind().equals("UnitSet"))
-            .map(WrittenObject::name)
-            .findFirst();
-    String set = changed.orElse(text("object"));
+    Optional<WrittenObject> changed =
+        written.stream().filter(object -> object.kind().equals("UnitSet")).findFirst();
+    String set = changed.map(WrittenObject::name).orElse(text("object"));
     JsonNode rollout = routes.read(call("GET", "/rollout", Map.of("name", set)), caller);
+    return changed
+        .filter(_ -> result.has(LAST_DEFERRED))
+        .map(object -> progressAfterDeferral(rollout, object.generation()))
+        .orElseGet(() ->
+            new WrittenObject.Progress(
+                stateOf(rollout, changed.isPresent()), rollout.path("message").asText()));
+  }
+
+  /**
+   * Days may pass until the window opens. A pause or a stop in that time still holds the change
+   * back, and another change may replace it.
+   *
+   * @param generation the one that the change gave the set
+   */
+  static WrittenObject.Progress progressAfterDeferral(JsonNode rollout, long generation) {
+    WrittenObject.State state = stateOf(rollout, /* changesSpec= */ true);
+    String message = rollout.path("message").asText();
+    if (state == WrittenObject.State.DONE && rollout.path("held").asBoolean()) {
+      return new WrittenObject.Progress(WrittenObject.State.DEFERRED, message);
+    }
     return new WrittenObject.Progress(
-        stateOf(rollout, changed.isPresent()), rollout.path("message").asText());
+        state,
+        rollout.path("generation").asLong() > generation
+            ? message
+                + " The spec was changed again before this rollout, which applies its latest values."
+            : message);
   }
 
   /** The maintenance window holds back only changes of the spec, and no switchover, for example. */
