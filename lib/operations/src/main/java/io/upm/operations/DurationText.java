@@ -19,4 +19,18 @@ public final class DurationText {
     }
     return seconds / 86_400 + " d";
   }
+
+  /** Formats whole seconds without loss, as a spec takes them: {@code 2d3h30m}. */
+  public static String forSpec(Duration duration) {
+    String text =
+        part(duration.toDaysPart(), "d")
+            + part(duration.toHoursPart(), "h")
+            + part(duration.toMinutesPart(), "m")
+            + part(duration.toSecondsPart(), "s");
+    return text.isEmpty() ? "0s" : text;
+  }
+
+  private static String part(long amount, String unit) {
+    return amount == 0 ? "" : amount + unit;
+  }
 }

@@ -218,6 +218,9 @@ class CloneApiIT extends WithFreshRecording {
       createMaskedClone();
       saveRule("deletions", "{'approvals':1,'actions':['unitset.delete']}");
 
+      assertThat(owner.patch(DEV + "?dryRun=true", Map.of("expiresIn", "7d")).ok().toString())
+          .containsPattern("It expires at 2\\S+Z\\.")
+          .doesNotContainPattern("\\b\\d{6}s\\b");
       assertHas(owner.patch(DEV, Map.of("expiresIn", "7d")).ok(), "{'state':'applied'}");
       assertThat(Instant.parse(owner.get(DEV).ok().path("expires").asText()))
           .isAfter(Instant.now().plusSeconds(6 * 86_400));

@@ -1,25 +1,22 @@
 package io.upm.operations.planner;
 
-import io.upm.operations.CloneLookup;
-import io.upm.operations.NamespaceReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.upm.api.Backup;
 import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
 import io.upm.api.CloneStatus;
-import io.upm.api.Names;
 import io.upm.api.UnitSet;
+import io.upm.operations.CloneLookup;
+import io.upm.operations.DurationText;
+import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
-import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.plan.Risk;
 import io.upm.records.time.TypedDuration;
 import io.upm.records.time.TypedTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +42,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
   public static Optional<Instant> expiryOf(Clone clone) {
     return Optional.ofNullable(clone.getSpec().expiresAfter())
         .flatMap(ClonePlanner::parseLifetime)
-        .map(Instant.parse(clone.getMetadata().getCreationTimestamp())::plus);
+        .map(lifetime -> creationOf(clone).plus(lifetime));
   }
 
   /** Says what to write instead of a text that {@link #parseLifetime} refuses. */
@@ -174,12 +171,27 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
   /** Plans that a clone expires after this time from now. */
   public OperationPlan expireIn(Clone clone, Duration remaining) {
     requireUnexpired(clone);
-    Duration lifetime =
-        Duration.between(
-            Instant.parse(clone.getMetadata().getCreationTimestamp()), now.plus(remaining));
+    Duration lifetime = Duration.between(creationOf(clone), expiryIn(clone, remaining));
     ObjectNode patch = patch(clone);
-    patch.putObject("spec").put("expiresAfter", lifetime.toSeconds() + "s");
+    patch.putObject("spec").put("expiresAfter", DurationText.forSpec(lifetime));
     return new OperationPlan().write(ObjectWrite.merge(clone, patch));
+  }
+
+  /**
+   * Returns the expiry that {@link #expireIn} sets. The spec counts from the clone's creation, and
+   * people read it, so a distant expiry is rounded up to whole minutes from then.
+   */
+  public Instant expiryIn(Clone clone, Duration remaining) {
+    long seconds = Duration.between(creationOf(clone), now.plus(remaining)).toSeconds();
+    return creationOf(clone)
+        .plus(
+            remaining.toHours() == 0
+                ? Duration.ofSeconds(seconds)
+                : Duration.ofMinutes(Math.ceilDiv(seconds, 60)));
+  }
+
+  private static Instant creationOf(Clone clone) {
+    return Instant.parse(clone.getMetadata().getCreationTimestamp());
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.upm.hub.engines.clone;
 
-import io.upm.operations.CloneLookup;
 import io.upm.api.Clone;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -14,6 +13,7 @@ import io.upm.hub.fleet.MaskScripts;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
+import io.upm.operations.CloneLookup;
 import io.upm.operations.plan.Risk;
 import io.upm.operations.planner.ClonePlanner;
 import java.time.Duration;
@@ -151,7 +151,8 @@ public record CloneRoutes(RequestedSet.Finder sets) {
             .orElseThrow(() -> fields.missing("expiresIn"));
     String typed = fields.requiredText("expiresIn");
     Optional<Instant> current = ClonePlanner.expiryOf(clone.resource());
-    boolean isEarlier = current.map(planner.now().plus(remaining)::isBefore).orElse(true);
+    Instant expiry = planner.expiryIn(clone.resource(), remaining);
+    boolean isEarlier = current.map(expiry::isBefore).orElse(true);
     PlannedChange change =
         new PlannedChange(
                 clone.cluster(),
@@ -162,6 +163,11 @@ public record CloneRoutes(RequestedSet.Finder sets) {
             .editing(CloneItem.edited(clone.resource()))
             .varies("spec.expiresAfter")
             .blame("spec.expiresAfter", "expiresIn")
+            // The summary must not change between the review and the request.
+            .explain(
+                List.of(
+                    "It expires at %s. spec.expiresAfter counts from its creation."
+                        .formatted(expiry)))
             .describe(
                 "Let the clone %s expire in %s, instead of %s."
                     .formatted(
