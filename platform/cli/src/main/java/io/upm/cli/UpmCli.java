@@ -13,8 +13,10 @@ import io.upm.cli.support.ProtectedProjectRefusal;
 import io.upm.cli.support.SuggestedCommands;
 import io.upm.cli.support.TlsWarmUp;
 import io.upm.cli.support.UserTerminal;
+import io.upm.cli.support.WebhookRefusal;
 import io.upm.operations.ViewException;
 import java.util.List;
+import java.util.Optional;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -148,7 +150,8 @@ public final class UpmCli implements UserTerminal.Source {
   }
 
   private static int handleExecutionError(
-      Exception e, CommandLine command, CommandLine.ParseResult parsed) throws Exception {
+      Exception thrown, CommandLine command, CommandLine.ParseResult parsed) throws Exception {
+    Exception e = asWrongOption(thrown, command).orElse(thrown);
     int code =
         switch (e) {
           case CliException told -> told.exitCode();
@@ -163,12 +166,23 @@ public final class UpmCli implements UserTerminal.Source {
     return code;
   }
 
+  /** Only admission checks some values, such as a schedule. */
+  private static Optional<Exception> asWrongOption(Exception e, CommandLine command) {
+    return e instanceof KubernetesClientException apiError
+        ? WebhookRefusal.of(apiError)
+            .flatMap(
+                refusal -> refusal.messageForOptions(command.getParseResult()::hasMatchedOption))
+            .map(message -> new CliException(ExitCodes.USAGE, message))
+        : Optional.empty();
+  }
+
   /**
    * Returns the API server's message if it answered, or else the cause of the connection failure.
    */
   private static String describe(KubernetesClientException e) {
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
       return ProtectedProjectRefusal.messageOf(e)
+          .or(() -> WebhookRefusal.of(e).map(WebhookRefusal::message))
           .orElse("the cluster rejected the request: " + e.getStatus().getMessage());
     }
     Throwable cause = e;

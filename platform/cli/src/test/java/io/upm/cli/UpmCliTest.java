@@ -3,6 +3,8 @@ package io.upm.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,24 +109,70 @@ class UpmCliTest {
   @ValueSource(strings = {"{\"items\": [", "<html>Log in</html>", "<p>a: b: c</p>"})
   void anUnreadableAnswerIsNotAnUnreachableCluster(String answer, @TempDir Path folder)
       throws IOException {
-    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext(
-        "/",
+    assertThat(executeAgainst(exchange -> reply(exchange, 200, answer), folder, "status", "x"))
+        .isEqualTo(4);
+    assertThat(err.toString()).startsWith("upm: the cluster answered, but").hasLineCount(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "spec.refreshSchedule: wrong; spec.timeZone: odd, 2, --refresh-schedule: wrong; --time-zone: odd",
+    "spec.until: wrong, 4, the spec was refused: spec.until: wrong"
+  })
+  void theWebhooksRefusalNamesTheOptions(
+      String problems, int exitCode, String message, @TempDir Path folder) throws IOException {
+    String clone =
+        """
+        {"apiVersion": "platform.upm.syntropycloud.io/v1alpha1", "kind": "Clone",
+         "metadata": {"name": "dev", "namespace": "shop", "uid": "a"}, "spec": {"unitSet": "orders"}}
+        """;
+    String refusal =
+        """
+        {"apiVersion": "v1", "kind": "Status", "code": 422,
+         "message": "admission webhook \\"validate.upm\\" denied the request: %s"}
+        """
+            .formatted(problems);
+    HttpHandler cluster =
         exchange -> {
-          try (exchange) {
-            exchange.sendResponseHeaders(200, 0);
-            exchange.getResponseBody().write(answer.getBytes(StandardCharsets.UTF_8));
-          }
-        });
+          boolean reads = exchange.getRequestMethod().equals("GET");
+          reply(exchange, reads ? 200 : 422, reads ? clone : refusal);
+        };
+
+    assertThat(
+            executeAgainst(
+                cluster,
+                folder,
+                "clone",
+                "dev",
+                "-n",
+                "shop",
+                "--refresh-schedule=x",
+                "--time-zone=y"))
+        .isEqualTo(exitCode);
+    assertThat(err.toString().lines()).containsExactly("upm: " + message);
+  }
+
+  private int executeAgainst(HttpHandler cluster, Path folder, String... arguments)
+      throws IOException {
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", cluster);
     Path file = Kubeconfigs.unreachable(folder);
     Files.writeString(
         file, Files.readString(file).replace(":1\"", ":" + server.getAddress().getPort() + "\""));
     server.start();
     try {
-      assertThat(execute("status", "x", "--kubeconfig", file.toString())).isEqualTo(4);
-      assertThat(err.toString()).startsWith("upm: the cluster answered, but").hasLineCount(1);
+      return execute(
+          Stream.concat(Stream.of(arguments), Stream.of("--kubeconfig", file.toString()))
+              .toArray(String[]::new));
     } finally {
       server.stop(0);
+    }
+  }
+
+  private static void reply(HttpExchange exchange, int status, String body) throws IOException {
+    try (exchange) {
+      exchange.sendResponseHeaders(status, 0);
+      exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
     }
   }
 

@@ -10,6 +10,7 @@ import io.upm.cli.support.CliException;
 import io.upm.cli.support.ExitCodes;
 import io.upm.cli.support.PlanRunner;
 import io.upm.cli.support.WaitOptions;
+import io.upm.cli.support.WebhookRefusal;
 import io.upm.operations.DurationText;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
@@ -33,7 +34,6 @@ import picocli.CommandLine;
 /** Changes a UnitSet's spec, waits until that has taken effect, and prints the progress. */
 final class SetChange {
   private static final int MAX_ATTEMPTS = 5;
-  private static final String DENIAL = "denied the request: ";
 
   private final KubernetesClient client;
   private final String namespace;
@@ -75,13 +75,10 @@ final class SetChange {
 
   /** Reports the webhook's refusal as a mistake in the spec, and not as a fault of the cluster. */
   static void requireAdmitted(KubernetesClientException e) {
-    String message = e.getStatus() == null ? null : e.getStatus().getMessage();
-    int denial = message == null ? -1 : message.indexOf(DENIAL);
-    if (message != null && denial >= 0) {
-      throw new CliException(
-          ExitCodes.FAILURE,
-          "the spec was refused: " + message.substring(denial + DENIAL.length()));
-    }
+    WebhookRefusal.of(e)
+        .ifPresent(refusal -> {
+          throw new CliException(ExitCodes.FAILURE, refusal.message());
+        });
   }
 
   /**
