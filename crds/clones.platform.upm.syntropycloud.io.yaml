@@ -16,6 +16,10 @@ spec:
       name: SOURCE
       priority: 0
       type: string
+    - jsonPath: .spec.namespace
+      name: SOURCE-NAMESPACE
+      priority: 0
+      type: string
     - jsonPath: .status.phase
       name: PHASE
       priority: 0

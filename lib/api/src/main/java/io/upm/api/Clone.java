@@ -15,6 +15,7 @@ import java.util.Objects;
 @Singular("clone")
 @Plural("clones")
 @AdditionalPrinterColumn(name = "SOURCE", jsonPath = ".spec.unitSet")
+@AdditionalPrinterColumn(name = "SOURCE-NAMESPACE", jsonPath = ".spec.namespace")
 @AdditionalPrinterColumn(name = "PHASE", jsonPath = ".status.phase")
 @AdditionalPrinterColumn(
     name = "COPIED",

@@ -168,6 +168,12 @@ class CrdsTest {
   }
 
   @Test
+  void aCloneIsListedWithTheNamespaceOfItsSource() throws IOException {
+    assertThat(crd(Clone.class).findValuesAsText("jsonPath"))
+        .contains(".spec.unitSet", ".spec.namespace");
+  }
+
+  @Test
   void scaleBySubresource() throws IOException {
     JsonNode scale =
         crd(UnitSet.class).path("spec").path("versions").path(0).path("subresources").path("scale");
