@@ -287,15 +287,15 @@ abstract class OperationApiCases extends OnRecordedHub {
     JsonNode review =
         owner
             .post(
-                ORDERS + "/operations?dryRun=true",
+                SHOP + "/unitsets/sessions/operations?dryRun=true",
                 Map.of(
                     "operation",
                     "action:restore",
                     "parameters",
-                    Map.of("parameters", Map.of("source", "s3://backups/shop/orders/1/"))))
+                    Map.of("parameters", Map.of("source", "s3://backups/shop/sessions/1/"))))
             .ok();
 
-    assertThat(review.path("warnings").toString()).contains("until you promote orders-");
+    assertThat(review.path("warnings").toString()).contains("until you promote sessions-");
   }
 
   @Test

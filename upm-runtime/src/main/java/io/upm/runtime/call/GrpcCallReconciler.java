@@ -278,6 +278,12 @@ public final class GrpcCallReconciler implements Reconciler<GrpcCall> {
                     store,
                     engine.get().actionParameters(spec.action()))
                 .or(() -> StoreCalls.checkAsOf(String.valueOf(spec.store()), store, engine.get())))
+        .or(() ->
+            CallRules.checkStop(
+                spec,
+                unit.orElseThrow(),
+                engine.get(),
+                () -> units.in(call.getMetadata().getNamespace())))
         .map(List::of)
         .orElseGet(() -> ActionRules.check(engine.get(), spec));
   }

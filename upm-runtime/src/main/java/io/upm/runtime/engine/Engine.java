@@ -1,6 +1,7 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
 import io.upm.api.UnitSetSpec;
 import io.upm.host.archive.PluginKey;
 import io.upm.spi.Problem;
@@ -262,6 +263,11 @@ public interface Engine {
 
   /** Returns the actions for declared databases and users. Unsupported subjects are absent. */
   Map<Subject, Provision> provisions();
+
+  /** Returns the topology kinds of the plugin. */
+  default List<EngineSpec.Topology> topologyKinds() {
+    return List.of();
+  }
 
   /** Returns the parameter names of each action that restores into an empty data volume. */
   Map<String, Set<String>> restorers();

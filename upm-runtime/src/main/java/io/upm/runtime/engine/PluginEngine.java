@@ -1,6 +1,7 @@
 package io.upm.runtime.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
 import io.upm.host.archive.PluginArchive;
 import io.upm.host.archive.PluginKey;
 import io.upm.host.capability.PluginCapabilities;
@@ -33,6 +34,7 @@ import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.ShellRequest;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.LocalDate;
 import java.util.EnumMap;
 import java.util.List;
@@ -389,6 +391,16 @@ public final class PluginEngine implements Engine {
           .ifPresent(discard -> removals.put(action.descriptor().name(), removal(discard)));
     }
     return removals;
+  }
+
+  @Override
+  public List<EngineSpec.Topology> topologyKinds() {
+    return callPlugin(
+        "describe",
+        plugin ->
+            plugin.topologies(Clock::systemUTC).stream()
+                .map(manager -> TopologyKinds.describe(manager.descriptor(), loaded.codec()))
+                .toList());
   }
 
   @Override

@@ -1,10 +1,8 @@
 package io.upm.runtime.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.upm.api.EngineEdition;
 import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
-import io.upm.api.Names;
 import io.upm.host.capability.PluginCapabilities;
 import io.upm.host.codec.RecordCodec;
 import io.upm.host.codec.RecordField;
@@ -15,6 +13,7 @@ import io.upm.runtime.engine.DefaultVersions;
 import io.upm.runtime.engine.DetachedAgentContext;
 import io.upm.runtime.engine.EngineManual;
 import io.upm.runtime.engine.LoadedVersion;
+import io.upm.runtime.engine.TopologyKinds;
 import io.upm.runtime.validation.StatelessEngines;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.BackupProfile;
@@ -29,7 +28,6 @@ import io.upm.spi.engine.EngineSeries;
 import io.upm.spi.engine.Mode;
 import io.upm.spi.engine.ProxyDescriptor;
 import io.upm.spi.engine.SetDefaults;
-import io.upm.spi.topology.TopologyDescriptor;
 import jakarta.validation.constraints.Pattern;
 import java.math.BigDecimal;
 import java.time.Clock;
@@ -94,7 +92,7 @@ public final class EngineSpecs {
         plugin.proxy().map(ProxyDescriptor::backendEngine).orElse(null),
         actions.actions(),
         plugin.topologies(Clock::systemUTC).stream()
-            .map(manager -> topology(manager.descriptor(), codec))
+            .map(manager -> TopologyKinds.describe(manager.descriptor(), codec))
             .toList(),
         EngineManual.seriesByParameter(engine, plugin::parameters).entrySet().stream()
             .map(entry ->
@@ -265,29 +263,6 @@ public final class EngineSpecs {
         backups.map(BackupProfile::action).orElse(null),
         emptyToNull(backups.map(BackupProfile::logAction).orElse("")),
         backups.filter(profile -> !profile.archiveSettings().isEmpty()).isPresent());
-  }
-
-  /** The operations follow from the well-known fields that {@link TopologyDescriptor} lists. */
-  static EngineSpec.Topology topology(TopologyDescriptor<?> topology, RecordCodec codec) {
-    JsonNode fields = codec.form(topology.spec()).json().path("properties");
-    List<JsonNode> nodeFields =
-        fields
-            .valueStream()
-            .map(field -> field.at("/items/properties"))
-            .filter(item -> item.has("name"))
-            .toList();
-    boolean promotion = fields.at("/promotion/properties").has("to");
-    boolean swapsSource =
-        fields.at("/source/properties").has("name") || fields.at("/primary/properties").has("name");
-    boolean namesPrimary = fields.at("/primary/type").asText().equals("string") && promotion;
-    return new EngineSpec.Topology(
-        topology.kind(),
-        Names.GROUP + "/" + Names.TOPOLOGY_VERSION,
-        topology.plural(),
-        topology.roles(),
-        !nodeFields.isEmpty() && (swapsSource || namesPrimary),
-        promotion,
-        nodeFields.stream().anyMatch(node -> node.has("isolated")));
   }
 
   private static EngineSpec.Parameter parameter(Parameter parameter, List<String> series) {

@@ -9,6 +9,7 @@ import io.upm.api.EngineSpec;
 import io.upm.api.EngineTraits;
 import io.upm.host.codec.RecordCodec;
 import io.upm.runtime.engine.DefaultVersions;
+import io.upm.runtime.engine.TopologyKinds;
 import io.upm.runtime.toy.ToyPlugin;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.action.ActionContext;
@@ -157,7 +158,7 @@ class EngineSpecsTest {
   }
 
   private EngineSpec.Topology topology(Class<? extends Record> type) {
-    return EngineSpecs.topology(
+    return TopologyKinds.describe(
         new TopologyDescriptor<>("Toy", "toys", "t", type, "toy", List.of(), List.of()), codec);
   }
 

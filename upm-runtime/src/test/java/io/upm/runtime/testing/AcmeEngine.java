@@ -1,6 +1,7 @@
 package io.upm.runtime.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.upm.api.EngineSpec;
 import io.upm.host.archive.PluginKey;
 import io.upm.runtime.engine.ActionSummary;
 import io.upm.runtime.engine.BackupRemoval;
@@ -510,6 +511,17 @@ public final class AcmeEngine implements Engine, EngineRegistry {
         new Provision("shelve", "unshelve", ""),
         Subject.USER,
         new Provision("invite", "dismiss", "%", usersEverywhere, invite.parameters()));
+  }
+
+  @Override
+  public List<EngineSpec.Topology> topologyKinds() {
+    return List.of(
+        kind("AcmePair", /* switchover= */ true), kind("AcmeQuorum", /* switchover= */ false));
+  }
+
+  private static EngineSpec.Topology kind(String name, boolean switchover) {
+    return new EngineSpec.Topology(
+        name, "", "", List.of(), switchover, /* promotion= */ false, /* fencing= */ false);
   }
 
   @Override

@@ -148,28 +148,23 @@ public final class LifecyclePlanner {
             .flatMap(one -> one.actions().stream())
             .filter(one -> one.name().equals(call.getSpec().action()))
             .findFirst();
-    boolean replicates =
-        target.units().size() > 1
-            && !target.source().isEmpty()
-            && engine.stream()
-                .flatMap(one -> one.topologies().stream())
-                .anyMatch(EngineSpec.Topology::promotion);
-    boolean stops = replicates && Boolean.TRUE.equals(call.getSpec().stopEngine());
+    Optional<String> stopsReplication =
+        engine
+            .filter(_ -> call.getSpec().stopsEngine())
+            .flatMap(one -> InPlaceRestore.findObstacle(target, one));
     String unit = call.getSpec().targetUnit();
-    return runAction(
+    OperationPlan plan =
+        runAction(
             target,
             call,
-            engine.isEmpty() || action.filter(EngineSpec.Action::destructive).isPresent())
-        .refuseIf(
-            stops
-                && action
-                    .filter(one -> one.purpose().equals(EngineSpec.Action.RESTORE))
-                    .isPresent(),
-            "%s has %d units that replicate, so it can't be restored in place. Scale it to 1, or restore into another set."
-                .formatted(target.setName(), target.units().size()))
-        .warnIf(
-            stops && unit.equals(target.source()),
-            "%s is the primary, so stopping it may cause a failover.".formatted(unit));
+            engine.isEmpty() || action.filter(EngineSpec.Action::destructive).isPresent());
+    stopsReplication
+        .filter(
+            _ -> action.filter(one -> one.purpose().equals(EngineSpec.Action.RESTORE)).isPresent())
+        .ifPresent(message -> plan.refuse(OperationPlan.Reason.STATE, message));
+    return plan.warnIf(
+        stopsReplication.isPresent() && unit.equals(target.source()),
+        "%s is the primary, so stopping it may cause a failover.".formatted(unit));
   }
 
   public static OperationPlan needingUnits(Target target) {

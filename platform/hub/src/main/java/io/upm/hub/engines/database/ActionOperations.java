@@ -13,6 +13,7 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.operations.Snapshot;
 import io.upm.operations.operation.ActionCall;
 import io.upm.operations.operation.Target;
+import io.upm.operations.planner.InPlaceRestore;
 import io.upm.operations.planner.LifecyclePlanner;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.activity.EngineActivity;
@@ -74,7 +75,9 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
           "Stops the engine for the action, and starts it afterwards. Otherwise the action waits until you stop it.");
     }
     form.text("secret", "A Secret with the passwords and keys that the action reads.").advanced();
-    Optional<String> obstacle = SetOperation.when(snapshot.pods().isEmpty(), "It has no Pods.");
+    Optional<String> obstacle =
+        SetOperation.when(snapshot.pods().isEmpty(), "It has no Pods.")
+            .or(() -> restoreObstacle(action));
     return new SetOperation(
         "action:" + action.name(),
         SetOperation.Group.ENGINE,
@@ -84,6 +87,16 @@ record ActionOperations(RequestedSet set, Snapshot snapshot, List<String> stores
         form,
         obstacle,
         fields -> plan(action, fields));
+  }
+
+  private Optional<String> restoreObstacle(EngineSpec.Action action) {
+    return set.engine()
+        .filter(_ ->
+            action.purpose().equals(EngineSpec.Action.RESTORE)
+                && action.engineState().equals("stopped"))
+        .flatMap(engine ->
+            InPlaceRestore.findObstacle(
+                Target.of(snapshot, set.project(), set.name(), /* whole= */ true), engine));
   }
 
   private Optional<String> ownStore() {
