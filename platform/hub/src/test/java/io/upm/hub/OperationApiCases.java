@@ -51,6 +51,20 @@ abstract class OperationApiCases extends OnRecordedHub {
   }
 
   @Test
+  void offersNoFencingInAModeWithoutIt() {
+    String operations = SHOP + "/unitsets/sessions/operations";
+    assertThat(each(owner.get(operations).ok().path("offers"), "id")).contains("fence");
+
+    patch(
+        "shop/redisreplications/sessions/status",
+        "{'status':{'topology':{'sessions-0':{'fencingObstacle':'Stop the unit instead.'}}}}");
+
+    eventually(() ->
+        assertThat(each(owner.get(operations).ok().path("offers"), "id"))
+            .doesNotContain("fence", "unfence"));
+  }
+
+  @Test
   void offersTheActionsOfAnInstalledPlugin() {
     String operations = ANALYTICS + "/unitsets/registry/operations";
     assertThat(each(admin.get(operations).ok().path("offers"), "id"))

@@ -1,5 +1,6 @@
 package io.upm.spi.topology;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +52,19 @@ public record NodeReport(
    */
   public static final String BLOCKS_COMMITS = "blocksCommits";
 
+  /**
+   * The detail that says why a node can't be fenced, and what the user can do instead. The tools
+   * refuse to fence it. If every node has it, the primary too, the topology has no fencing in its
+   * mode, and the hub doesn't offer that. Report it also for a node that is unreachable.
+   */
+  public static final String FENCING_OBSTACLE = "fencingObstacle";
+
+  /**
+   * The detail of a source whose topology performs no switchover in its mode. It says why, and what
+   * the user can do instead. The tools refuse a switchover.
+   */
+  public static final String SWITCHOVER_OBSTACLE = "switchoverObstacle";
+
   /** The Service that routes to a node. */
   public enum Route {
     READWRITE,
@@ -65,5 +79,12 @@ public record NodeReport(
     Objects.requireNonNull(position, "position");
     Objects.requireNonNull(route, "route");
     details = Map.copyOf(details);
+  }
+
+  /** Returns a copy that also has these details. */
+  public NodeReport withDetails(Map<String, ?> further) {
+    var all = new HashMap<>(details);
+    all.putAll(further);
+    return new NodeReport(name, role, ready, problem, lagSeconds, position, route, all);
   }
 }

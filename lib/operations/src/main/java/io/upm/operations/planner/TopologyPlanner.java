@@ -14,6 +14,7 @@ import io.upm.operations.status.StatusAssembly;
 import io.upm.spi.topology.NodeReport;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Plans the operations that change the roles of a topology's units. */
 public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress progress) {
@@ -36,21 +37,32 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
   }
 
   /**
-   * Returns which data a switchover would lose. The topology reports that for a moment longer after
-   * the user has given them up, and delays the switchover until then.
+   * Returns why the plugin performs no switchover, or which data one would lose. The topology
+   * reports such data for a moment longer after the user has given them up, and delays the
+   * switchover until then.
    *
    * @param set the primary's set, if it is known
    */
   public Optional<String> switchoverObstacle(Optional<UnitSet> set) {
     String primary = Fields.text(Fields.at(progress.topology(), "status", "source"));
+    return detail(primary, NodeReport.SWITCHOVER_OBSTACLE)
+        .or(() ->
+            detail(primary, NodeReport.UNREPLICATED)
+                .filter(_ ->
+                    set.map(one -> one.getMetadata().getAnnotations().get(Names.ANNOTATION_OMIT))
+                        .isEmpty()));
+  }
+
+  /** Returns why the plugin can't fence a unit. */
+  public Optional<String> fencingObstacle(String unit) {
+    return detail(unit, NodeReport.FENCING_OBSTACLE)
+        .map(reason -> "%s can't be fenced. %s".formatted(unit, reason));
+  }
+
+  private Optional<String> detail(String unit, String name) {
     return Optional.of(
-            Fields.text(
-                Fields.at(
-                    progress.topology(), "status", "topology", primary, NodeReport.UNREPLICATED)))
-        .filter(message -> !message.isEmpty())
-        .filter(_ ->
-            set.map(one -> one.getMetadata().getAnnotations().get(Names.ANNOTATION_OMIT))
-                .isEmpty());
+            Fields.text(Fields.at(progress.topology(), "status", "topology", unit, name)))
+        .filter(text -> !text.isEmpty());
   }
 
   /** A switchover to the current primary withdraws a pending one. */
@@ -87,7 +99,19 @@ public record TopologyPlanner(ResourceDefinitionContext kind, TopologyProgress p
         : plan;
   }
 
+  /** Whether the topology has fencing in its mode. Without a report, it is assumed to. */
+  public boolean supportsFencing() {
+    Set<String> units =
+        Fields.entries(Fields.at(progress.topology(), "status", "topology")).keySet();
+    return units.isEmpty() || units.stream().anyMatch(unit -> fencingObstacle(unit).isEmpty());
+  }
+
   public OperationPlan setFenced(String unit, boolean fenced) {
+    fencingObstacle(unit)
+        .filter(_ -> fenced)
+        .ifPresent(message -> {
+          throw new ViewException(ViewException.Kind.REFUSED, message);
+        });
     OperationPlan plan = edit(TopologyEdit.fencing(progress.topology(), unit, fenced));
     pause().ifPresent(plan::warn);
     if (fenced) {

@@ -101,16 +101,12 @@ final class TopologyOperations {
     if (kind.promotion()) {
       operations.add(promotion());
     }
-    if (kind.fencing()) {
-      List<String> fenced = StatusAssembly.fencedNodes(topology);
-      operations.add(
-          fencing(
-              "fence",
-              replicas.stream().filter(node -> !fenced.contains(node)).toList(),
-              "Takes a replica out of service: it gets no clients, doesn't replicate and is never promoted.",
-              replicas.isEmpty()
-                  ? "There is no replica to fence."
-                  : "Each replica is fenced already."));
+    List<String> fenced = StatusAssembly.fencedNodes(topology);
+    if (kind.fencing() && planner.supportsFencing()) {
+      operations.add(fence(replicas.stream().filter(node -> !fenced.contains(node)).toList()));
+    }
+    // A unit may have been fenced before its topology lost that operation.
+    if (kind.fencing() && (planner.supportsFencing() || !fenced.isEmpty())) {
       operations.add(
           fencing(
               "unfence", fenced, "Puts a fenced replica back into service.", "No unit is fenced."));
@@ -179,6 +175,20 @@ final class TopologyOperations {
                       .flag("--accept-data-loss", acceptDataLoss)
                       .in(set.project()));
         });
+  }
+
+  private SetOperation fence(List<String> unfenced) {
+    return fencing(
+        "fence",
+        unfenced.stream().filter(unit -> planner.fencingObstacle(unit).isEmpty()).toList(),
+        "Takes a replica out of service: it gets no clients, doesn't replicate and is never promoted.",
+        unfenced.stream()
+            .findFirst()
+            .flatMap(planner::fencingObstacle)
+            .orElse(
+                replicas.isEmpty()
+                    ? "There is no replica to fence."
+                    : "Each replica is fenced already."));
   }
 
   private SetOperation fencing(

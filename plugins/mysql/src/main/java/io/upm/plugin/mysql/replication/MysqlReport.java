@@ -41,11 +41,21 @@ final class MysqlReport {
   }
 
   private TopologyReport build() {
-    List<NodeReport> nodes = situation.reports(this::reportServer);
+    List<NodeReport> nodes =
+        situation.reports(this::reportServer).stream().map(this::withFencingObstacle).toList();
     boolean writable = NodeReports.anyTakesWrites(nodes);
     boolean sourceAsDesired = source.filter(situation::mayStaySource).isPresent();
     boolean ready = writable && sourceAsDesired && nodes.stream().allMatch(NodeReport::ready);
     return new TopologyReport(nodes, ready, message(nodes, writable, sourceAsDesired));
+  }
+
+  private NodeReport withFencingObstacle(NodeReport node) {
+    return MysqlSpecRules.needsReplica(situation.spec(), node.name())
+        ? node.withDetails(
+            Map.of(
+                NodeReport.FENCING_OBSTACLE,
+                "No other replica could acknowledge writes. Add a unit, or use the mode rpl_async."))
+        : node;
   }
 
   private String message(List<NodeReport> nodes, boolean writable, boolean sourceAsDesired) {

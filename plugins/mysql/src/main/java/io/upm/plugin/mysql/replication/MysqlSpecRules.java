@@ -19,8 +19,7 @@ final class MysqlSpecRules {
         "%s, %s or %s"
             .formatted(MysqlEngine.ASYNC, MysqlEngine.SEMI_SYNC, MysqlEngine.GROUP_REPLICATION));
     problems.require(
-        !spec.mode().equals(MysqlEngine.SEMI_SYNC)
-            || spec.members().stream().skip(1).anyMatch(Member::belongs),
+        !spec.mode().equals(MysqlEngine.SEMI_SYNC) || !activeReplicas(spec).isEmpty(),
         "spec.replica",
         "",
         "%s needs a replica that is not isolated, or no write would ever be acknowledged"
@@ -29,5 +28,14 @@ final class MysqlSpecRules {
     spec.secret().check(problems);
     problems.serviceType(spec.serviceType());
     return problems.list();
+  }
+
+  /** Whether {@link #check} would refuse the spec once this replica is isolated. */
+  static boolean needsReplica(MysqlReplicationSpec spec, String name) {
+    return spec.mode().equals(MysqlEngine.SEMI_SYNC) && activeReplicas(spec).equals(List.of(name));
+  }
+
+  private static List<String> activeReplicas(MysqlReplicationSpec spec) {
+    return spec.members().stream().skip(1).filter(Member::belongs).map(Member::name).toList();
   }
 }

@@ -46,6 +46,20 @@ class MysqlReportTest {
   }
 
   @Test
+  void theLastSemiSynchronousReplicaCannotBeFenced() {
+    assertThat(unfenceable(MysqlModel.spec("rpl_semi_sync"))).isEmpty();
+    assertThat(unfenceable(MysqlModel.spec("rpl_semi_sync", "c"))).containsExactly("b");
+    assertThat(unfenceable(MysqlModel.spec("rpl_async", "c"))).isEmpty();
+  }
+
+  private static List<String> unfenceable(MysqlReplicationSpec spec) {
+    return MysqlReport.report(new MysqlModel(spec).situation()).nodes().stream()
+        .filter(node -> node.details().containsKey(NodeReport.FENCING_OBSTACLE))
+        .map(NodeReport::name)
+        .toList();
+  }
+
+  @Test
   void theLastReplicaThatAcknowledgesBlocksCommits() {
     assertThat(report("b").details()).doesNotContainKey(NodeReport.BLOCKS_COMMITS);
 

@@ -41,13 +41,30 @@ final class RedisReport {
     List<NodeReport> nodes =
         situation.reports(
             this::reportReachable,
-            why -> BusyReply.findIn(why).orElse("its state is unknown: " + why));
+            why -> BusyReply.findIn(why).orElse("its state is unknown: " + why))
+            .stream().map(node -> node.withDetails(obstacles())).toList();
     boolean ready = source.isPresent() && nodes.stream().allMatch(NodeReport::ready);
     return new StandaloneSentinels(situation)
         .problem()
         .filter(_ -> ready && !SentinelsDuringImport.areReleased(situation))
         .map(problem -> new TopologyReport(nodes, false, problem))
         .orElseGet(() -> new TopologyReport(nodes, ready, message(nodes)));
+  }
+
+  private Map<String, String> obstacles() {
+    var obstacles = new TreeMap<String, String>();
+    boolean external = !situation.hasManagedSentinels() && !situation.spec().sentinel().isEmpty();
+    if (external || situation.hasManagedSentinels()) {
+      obstacles.put(
+          NodeReport.FENCING_OBSTACLE,
+          "Sentinels make every server replicate. Stop the unit instead.");
+    }
+    if (external) {
+      obstacles.put(
+          NodeReport.SWITCHOVER_OBSTACLE,
+          "External Sentinels choose the source. Send SENTINEL FAILOVER to one of them instead.");
+    }
+    return obstacles;
   }
 
   private String message(List<NodeReport> nodes) {
