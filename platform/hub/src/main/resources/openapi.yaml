@@ -4056,6 +4056,10 @@ components:
         endpoints:
           type: array
           items: {$ref: '#/components/schemas/ServiceStatus'}
+        settings:
+          type: object
+          additionalProperties: {type: string}
+          description: What else a client needs, by the name that the plugin gives it, such as masterName.
         tls: {type: boolean}
         logins:
           type: array

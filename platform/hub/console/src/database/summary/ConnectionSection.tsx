@@ -23,9 +23,12 @@ export function ConnectionSection() {
   return (
     <Section title={t('connection.title')} actions={tls}>
       <QueryState query={query}>
-        {({ endpoints, logins, command }) => (
+        {({ endpoints, settings = {}, logins, command }) => (
           <>
             <Endpoints endpoints={endpoints} />
+            {Object.entries(settings).map(([name, value]) => (
+              <ClientSetting key={name} name={name} value={value} />
+            ))}
             {logins.length > 0 && (
               <LongTable
                 label={t('connection.logins')}
@@ -59,6 +62,18 @@ export function ConnectionSection() {
         )}
       </QueryState>
     </Section>
+  );
+}
+
+/** A setting that has no translation keeps the plugin's name. */
+function ClientSetting({ name, value }: { name: string; value: string }) {
+  const { t } = useTranslation('database');
+  const label = t(`connection.setting.${name}`, { defaultValue: name });
+  return (
+    <div className="upm-db-endpoint">
+      <strong className="upm-small upm-break">{label}</strong>
+      <CommandLine command={value} label={label} />
+    </div>
   );
 }
 

@@ -654,6 +654,11 @@ abstract class DataApiCases extends OnRecordedHub {
 
   @Test
   void revealsOnlyTheConnectionSecretsOfTheSet() {
+    patch(
+        "shop/postgresreplications/orders/status",
+        "{'status':{'topology':{'orders-0':{'client.groupName':'main'}}}}");
+    eventually(() ->
+        assertHas(developer.get(ORDERS + "/connection").ok(), "{'settings':{'groupName':'main'}}"));
     JsonNode connection = developer.get(ORDERS + "/connection").ok();
     assertHas(connection, "{'tls':true,'command':'upm connect orders -n shop'}");
     assertHas(one(connection.path("logins"), "administrator", "true"), "{'revealable':false}");

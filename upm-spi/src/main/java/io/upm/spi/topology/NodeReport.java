@@ -65,6 +65,13 @@ public record NodeReport(
    */
   public static final String SWITCHOVER_OBSTACLE = "switchoverObstacle";
 
+  /**
+   * The prefix of details that a client needs to connect, and that no Service shows. The console
+   * lists them with the addresses, under the rest of their name, such as {@code masterName}. Any
+   * one node may have them. They must not be secret.
+   */
+  public static final String CLIENT_SETTING = "client.";
+
   /** The Service that routes to a node. */
   public enum Route {
     READWRITE,

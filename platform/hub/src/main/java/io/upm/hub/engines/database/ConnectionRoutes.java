@@ -17,6 +17,7 @@ import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.operations.Snapshot;
 import io.upm.operations.StatusView;
+import io.upm.operations.status.ClientSettings;
 import io.upm.operations.status.StatusAssembly;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -43,7 +44,11 @@ public record ConnectionRoutes(
       @JsonIgnore Optional<DatabaseUser> declaration) {}
 
   private record ConnectionItem(
-      List<StatusView.ServiceRow> endpoints, boolean tls, List<LoginItem> logins, String command) {}
+      List<StatusView.ServiceRow> endpoints,
+      Map<String, String> settings,
+      boolean tls,
+      List<LoginItem> logins,
+      String command) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(CONNECTION, this::connection);
@@ -53,6 +58,7 @@ public record ConnectionRoutes(
   private ApiReply connection(ApiCall call) {
     RequestedSet set = sets.of(call);
     var endpoints = new ArrayList<StatusView.ServiceRow>();
+    var settings = new TreeMap<String, String>();
     for (String name :
         set.spec().proxy() == null
             ? List.of(set.name())
@@ -60,11 +66,13 @@ public record ConnectionRoutes(
       Snapshot snapshot = statuses.snapshot(set.cluster(), set.project(), name);
       if (snapshot.found()) {
         endpoints.addAll(StatusAssembly.assemble(snapshot).services());
+        settings.putAll(ClientSettings.of(snapshot.topologies()));
       }
     }
     return ApiReply.ok(
         new ConnectionItem(
             endpoints,
+            settings,
             set.spec().certificateSecret() != null || set.spec().certificateProfile() != null,
             logins(set),
             ShellCommand.upm("connect", set.name()).in(set.project()).toString()));

@@ -3,6 +3,7 @@ package io.upm.plugin.redis.replication;
 import io.upm.spi.topology.Reading;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,6 +22,7 @@ import java.util.Set;
  * @param announced the address that each server announces to its source; not read when Sentinels
  *     run in the servers' Pods
  * @param killable the hung servers whose agent can kill them
+ * @param sentinelTargets the Sentinels that UPM manages for the spec, whether or not they answer
  */
 public record RedisObservation(
     Instant at,
@@ -30,7 +32,8 @@ public record RedisObservation(
     Map<String, Reading<SentinelState>> sentinels,
     Map<String, Reading<SentinelState>> removedSentinels,
     Map<String, Address> announced,
-    Set<String> killable) {
+    Set<String> killable,
+    List<SentinelTarget> sentinelTargets) {
   public RedisObservation {
     servers = Map.copyOf(servers);
     ended = Set.copyOf(ended);
@@ -39,6 +42,7 @@ public record RedisObservation(
     removedSentinels = Map.copyOf(removedSentinels);
     announced = Map.copyOf(announced);
     killable = Set.copyOf(killable);
+    sentinelTargets = List.copyOf(sentinelTargets);
   }
 
   /** Creates an observation in which no server can be killed. */
@@ -50,7 +54,7 @@ public record RedisObservation(
       Map<String, Reading<SentinelState>> sentinels,
       Map<String, Reading<SentinelState>> removedSentinels,
       Map<String, Address> announced) {
-    this(at, servers, ended, hung, sentinels, removedSentinels, announced, Set.of());
+    this(at, servers, ended, hung, sentinels, removedSentinels, announced, Set.of(), List.of());
   }
 
   /** Creates an observation without Sentinels. */
@@ -62,7 +66,15 @@ public record RedisObservation(
   /** Returns a copy with another time and other server states. */
   RedisObservation with(Instant time, Map<String, Reading<RedisServerState>> others) {
     return new RedisObservation(
-        time, others, ended, hung, sentinels, removedSentinels, announced, killable);
+        time,
+        others,
+        ended,
+        hung,
+        sentinels,
+        removedSentinels,
+        announced,
+        killable,
+        sentinelTargets);
   }
 
   /**

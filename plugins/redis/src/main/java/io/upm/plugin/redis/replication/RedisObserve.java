@@ -123,7 +123,11 @@ public final class RedisObserve {
         sentinels,
         dismissed,
         announced,
-        unreachableWhere(servers, HungServer::canBeKilled));
+        unreachableWhere(servers, HungServer::canBeKilled),
+        nodes.all().stream()
+            .filter(node -> sentinels.containsKey(node.name()))
+            .flatMap(node -> SentinelTarget.of(node, spec).stream())
+            .toList());
   }
 
   private static <T> Reading<T> part(

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Builds the status and the client routes from observed state only. Has no side effects. */
 final class RedisReport {
@@ -39,10 +40,13 @@ final class RedisReport {
 
   private TopologyReport build() {
     List<NodeReport> nodes =
-        situation.reports(
-            this::reportReachable,
-            why -> BusyReply.findIn(why).orElse("its state is unknown: " + why))
-            .stream().map(node -> node.withDetails(obstacles())).toList();
+        situation
+            .reports(
+                this::reportReachable,
+                why -> BusyReply.findIn(why).orElse("its state is unknown: " + why))
+            .stream()
+            .map(node -> node.withDetails(obstacles()).withDetails(clientSettings(node)))
+            .toList();
     boolean ready = source.isPresent() && nodes.stream().allMatch(NodeReport::ready);
     return new StandaloneSentinels(situation)
         .problem()
@@ -65,6 +69,22 @@ final class RedisReport {
           "External Sentinels choose the source. Send SENTINEL FAILOVER to one of them instead.");
     }
     return obstacles;
+  }
+
+  /** They are the same for all nodes, so only one has them. */
+  private Map<String, String> clientSettings(NodeReport node) {
+    List<SentinelTarget> sentinels = situation.observation().sentinelTargets();
+    if (sentinels.isEmpty() || !node.name().equals(situation.preferredSource())) {
+      return Map.of();
+    }
+    return Map.of(
+        NodeReport.CLIENT_SETTING + "masterName",
+        sentinels.getFirst().name(),
+        NodeReport.CLIENT_SETTING + "sentinelAddresses",
+        sentinels.stream()
+            .map(sentinel -> sentinel.at().host() + ":" + sentinel.at().port())
+            .sorted()
+            .collect(Collectors.joining(",")));
   }
 
   private String message(List<NodeReport> nodes) {

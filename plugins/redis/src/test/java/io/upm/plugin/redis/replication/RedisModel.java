@@ -350,7 +350,8 @@ public final class RedisModel {
             .filter(server -> server.hangs)
             .map(server -> server.name)
             .collect(Collectors.toSet());
-    return new RedisObservation(now, readings, ended, hung, Map.of(), Map.of(), Map.of(), hung);
+    return new RedisObservation(
+        now, readings, ended, hung, Map.of(), Map.of(), Map.of(), hung, List.of());
   }
 
   private void act(Step step) {
