@@ -23,6 +23,36 @@ func (f localFile) copyTo(ctx context.Context, to io.Writer) error {
 	return err
 }
 
+// fileRange is a part of a file, which may grow meanwhile.
+type fileRange struct {
+	File     string `json:"file"`
+	Position int64  `json:"position"`
+	Length   int64  `json:"length"`
+}
+
+func copyRanges(ctx context.Context, ranges []fileRange, to io.Writer) error {
+	buffer := make([]byte, copyBytes)
+	for _, part := range ranges {
+		if err := part.copyTo(ctx, to, buffer); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r fileRange) copyTo(ctx context.Context, to io.Writer, buffer []byte) error {
+	file, err := os.Open(r.File)
+	if err != nil {
+		return &failedError{err.Error()}
+	}
+	defer file.Close()
+	copied, err := copyWhile(ctx, to, io.NewSectionReader(file, r.Position, r.Length), buffer)
+	if err == nil && copied < r.Length {
+		return &failedError{r.File + " was truncated during its upload"}
+	}
+	return err
+}
+
 func (f localFile) fillFrom(ctx context.Context, from io.Reader) error {
 	file, err := os.OpenFile(string(f), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {

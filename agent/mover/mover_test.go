@@ -102,6 +102,23 @@ func TestAnEmptyObjectCanBeStored(t *testing.T) {
 	}
 }
 
+func TestRangesOfFilesBecomeOneObject(t *testing.T) {
+	server, file := startServer(t), filepath.Join(t.TempDir(), "segment")
+	must(t, os.WriteFile(file, []byte("0123456789"), 0o600))
+	put := task{Verb: "put", Store: server.store(), Key: "ranges", Encoding: encoding{Compression: "none"}}
+	put.Ranges = []fileRange{{file, 7, 3}, {file, 1, 2}}
+	_, err := run(t, put)
+	must(t, err)
+	if stored, err := os.ReadFile(server.file("ranges")); string(stored) != "78912" {
+		t.Errorf("The object has %q: %v.", stored, err)
+	}
+
+	put.Key, put.Ranges = "truncated", []fileRange{{file, 7, 4}}
+	if _, err := run(t, put); err == nil || !strings.Contains(err.Error(), "was truncated") {
+		t.Errorf("The upload ended with %v.", err)
+	}
+}
+
 func TestAProgramGetsItsInputAndItsEnvironment(t *testing.T) {
 	server := startServer(t)
 	wanted := task{

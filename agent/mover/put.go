@@ -39,7 +39,7 @@ func (t *task) send(ctx context.Context, parts *parts, reports *reports) (result
 	stored, raw := t.newMeter(), t.newMeter()
 	// A queue keeps the compressors busy while the producer waits for a processor.
 	batchesAhead := compressors + 6
-	if t.File != "" {
+	if t.File != "" || len(t.Ranges) > 0 {
 		// Several files are uploaded at a time, so each gets less memory.
 		batchesAhead = 1
 	}
@@ -79,6 +79,9 @@ func (t *task) produce(ctx context.Context, to io.Writer, head io.Writer) (strin
 	}
 	if t.File != "" {
 		return "", t.File.copyTo(ctx, to)
+	}
+	if len(t.Ranges) > 0 {
+		return "", copyRanges(ctx, t.Ranges, to)
 	}
 	if t.Member != "" {
 		return t.Member.extractFrom(ctx, &t.Program, to)

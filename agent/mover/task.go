@@ -21,6 +21,8 @@ type task struct {
 	Directory directory `json:"directory"`
 	// File is uploaded by put or written by get, instead of running a program.
 	File localFile `json:"file"`
+	// Ranges are uploaded by put, one after the other, instead of running a program.
+	Ranges []fileRange `json:"ranges"`
 	// Member receives a copy of the member with its name, if put's program writes a tar stream.
 	Member localFile `json:"member"`
 	// Next is an optional second program, which reads the output of Program during get.

@@ -1,7 +1,12 @@
 package io.upm.spi.store;
 
+import io.upm.spi.PluginException;
 import io.upm.spi.instance.ProcessSpec;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +61,29 @@ public interface ObjectStore {
   default StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
     var cat = new ProcessSpec(List.of("cat", file.toString()), Map.of(), file.resolveSibling(""));
     return put(key, encoding, Feed.of(cat), progress).object();
+  }
+
+  /**
+   * Uploads parts of files as one object. The parts must not change meanwhile, but the files may
+   * grow. The agent's store reads them in place. By default they are copied beside the first file.
+   *
+   * @param ranges at least one
+   */
+  default StoredObject putRanges(
+      String key, Encoding encoding, List<FileRange> ranges, LongConsumer progress) {
+    try {
+      Path copy = Files.createTempFile(ranges.getFirst().file().resolveSibling(""), "upload", "");
+      try (FileChannel target = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+        for (FileRange range : ranges) {
+          range.copyTo(target);
+        }
+        return putFile(key, encoding, copy, progress);
+      } finally {
+        Files.deleteIfExists(copy);
+      }
+    } catch (IOException e) {
+      throw PluginException.retryable("The data for %s can't be read: %s".formatted(key, e), e);
+    }
   }
 
   /** Writes an object to a file without flushing it. If that fails, the file may be incomplete. */

@@ -7,6 +7,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.Feed;
+import io.upm.spi.store.FileRange;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoreLocation;
 import io.upm.spi.store.StoredObject;
@@ -106,6 +107,12 @@ public final class MoverStore implements ObjectStore {
   @Override
   public StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
     return stored(key, done(putTask(key, encoding).withFile(file), progress));
+  }
+
+  @Override
+  public StoredObject putRanges(
+      String key, Encoding encoding, List<FileRange> ranges, LongConsumer progress) {
+    return stored(key, done(putTask(key, encoding).withRanges(ranges), progress));
   }
 
   @Override

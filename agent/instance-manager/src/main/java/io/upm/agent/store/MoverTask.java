@@ -1,6 +1,7 @@
 package io.upm.agent.store;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.upm.spi.store.FileRange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,9 @@ record MoverTask(
     @Nullable Sums expected,
     byte @Nullable [] content,
     @Nullable String file,
-    @Nullable String member) {
+    @Nullable String member,
+    @Nullable List<Range> ranges) {
+  record Range(String file, long position, long length) {}
 
   record Store(
       String endpoint,
@@ -82,21 +85,23 @@ record MoverTask(
   record Sums(long storedBytes, String storedSha256, long bytes, String sha256) {}
 
   static MoverTask of(String verb, Store store, String key) {
-    return new MoverTask(verb, store, key, null, null, null, null, null, null, null, null);
+    return new MoverTask(verb, store, key, null, null, null, null, null, null, null, null, null);
   }
 
   static MoverTask write(Store store, String key, byte[] content) {
-    return new MoverTask("write", store, key, null, null, null, null, null, content, null, null);
+    return new MoverTask(
+        "write", store, key, null, null, null, null, null, content, null, null, null);
   }
 
   MoverTask encoded(Codec codec, @Nullable Sums sums) {
     return new MoverTask(
-        verb, store, key, codec, program, directory, next, sums, content, file, member);
+        verb, store, key, codec, program, directory, next, sums, content, file, member, ranges);
   }
 
   MoverTask withPrograms(Program first, @Nullable Program second) {
     return new MoverTask(
-        verb, store, key, encoding, first, directory, second, expected, content, file, member);
+        verb, store, key, encoding, first, directory, second, expected, content, file, member,
+        ranges);
   }
 
   MoverTask withDirectory(Path path) {
@@ -111,7 +116,8 @@ record MoverTask(
         expected,
         content,
         file,
-        member);
+        member,
+        ranges);
   }
 
   MoverTask withFile(Path path) {
@@ -126,7 +132,17 @@ record MoverTask(
         expected,
         content,
         path.toString(),
-        member);
+        member,
+        ranges);
+  }
+
+  MoverTask withRanges(List<FileRange> parts) {
+    List<Range> all =
+        parts.stream()
+            .map(one -> new Range(one.file().toString(), one.position(), one.length()))
+            .toList();
+    return new MoverTask(
+        verb, store, key, encoding, program, directory, next, expected, content, file, member, all);
   }
 
   MoverTask withMember(Path path) {
@@ -141,7 +157,8 @@ record MoverTask(
         expected,
         content,
         file,
-        path.toString());
+        path.toString(),
+        ranges);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.upm.spi.store.BackupManifest;
 import io.upm.spi.store.Encoding;
 import io.upm.spi.store.EncryptionKey;
 import io.upm.spi.store.Feed;
+import io.upm.spi.store.FileRange;
 import io.upm.spi.store.ObjectStore;
 import io.upm.spi.store.StoredObject;
 import java.nio.file.Path;
@@ -188,6 +189,12 @@ public final class AuthenticatedStore implements ObjectStore {
   @Override
   public StoredObject putFile(String key, Encoding encoding, Path file, LongConsumer progress) {
     return storeForUpload(encoding).putFile(key, encoding, file, progress);
+  }
+
+  @Override
+  public StoredObject putRanges(
+      String key, Encoding encoding, List<FileRange> ranges, LongConsumer progress) {
+    return storeForUpload(encoding).putRanges(key, encoding, ranges, progress);
   }
 
   @Override

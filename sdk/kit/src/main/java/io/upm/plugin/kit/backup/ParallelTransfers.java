@@ -43,6 +43,11 @@ public final class ParallelTransfers<T, R> implements AutoCloseable {
     return memory == 0 ? MAX_TRANSFERS : Math.clamp(memory / MEMORY_PER_TRANSFER, 2, MAX_TRANSFERS);
   }
 
+  /** Whether a result remains. */
+  public boolean hasNext() {
+    return !started.isEmpty() || items.hasNext();
+  }
+
   /**
    * Waits for the next result, or throws that transfer's exception. Call it at most once for each
    * item.
