@@ -83,6 +83,15 @@ class CloneApiIT extends WithFreshRecording {
     }
 
     @Test
+    void aRuleForClonesAlsoCoversThoseThatCountAsARestore() {
+      createMaskedClone();
+      saveRule("clones", "{'approvals':1,'actions':['clone.create','clone.refresh']}");
+
+      assertThat(needsApproval(CLONES, Map.of("name", "mine", "from", "orders"))).isTrue();
+      assertThat(needsApproval(DEV + "/refresh", Map.of("mask", "SELECT 1"))).isTrue();
+    }
+
+    @Test
     void onlyWhatIsMaskedAlreadyNeedsLessThanARestore() {
       createMaskedClone();
       saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");

@@ -209,8 +209,7 @@ record ApprovalRule(
   }
 
   private boolean covers(ChangeFacts change, Instant requested) {
-    String action = change.action().toLowerCase(Locale.ROOT);
-    return (actions.isEmpty() || actions.stream().anyMatch(pattern -> fits(action, pattern)))
+    return (actions.isEmpty() || actions.stream().anyMatch(change::isNamedBy))
         && (!mayLoseData || change.endangersData())
         && (risks == null || risks.stream().anyMatch(change::has))
         && (!replacesPods || change.replacesPods())

@@ -4,6 +4,7 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.operations.plan.Risk;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 /** What approval rules know of one change. */
@@ -29,6 +30,15 @@ record ChangeFacts(
     return risks.contains(risk)
         || (mayLoseData && risk == Risk.Kind.LOSES_DATA)
         || (replacesPods && risk == Risk.Kind.INTERRUPTS_CLIENTS);
+  }
+
+  /** A rule for the copies of masked data would be useless if unmasked ones escaped it. */
+  boolean isNamedBy(String pattern) {
+    List<String> names =
+        action.equals("unitset.restore")
+            ? List.of(action, "clone.create", "clone.refresh")
+            : List.of(action.toLowerCase(Locale.ROOT));
+    return names.stream().anyMatch(name -> ApprovalRule.fits(name, pattern));
   }
 
   boolean endangersData() {
