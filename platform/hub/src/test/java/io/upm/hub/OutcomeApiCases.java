@@ -111,6 +111,16 @@ abstract class OutcomeApiCases extends OnRecordedHub {
   }
 
   @Test
+  void cancellingADropIsSaidToHaveADeadline() {
+    String reader = ORDERS + "/database-users/orders-reader";
+    developer.delete(reader + "?drop=true&confirm=reader").ok();
+
+    assertThat(
+            developer.delete(reader + "?drop=false&dryRun=true").ok().path("warnings").toString())
+        .contains("also while this change waits for an approval");
+  }
+
+  @Test
   void aUserThatWasNeverAppliedIsNotSaidToHaveALogin() {
     developer.post(ORDERS + "/database-users", json("{'name':'new'}")).ok();
     String deletion = ORDERS + "/database-users/orders-new?dryRun=true&drop=";

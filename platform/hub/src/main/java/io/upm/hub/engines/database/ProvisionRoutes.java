@@ -372,6 +372,11 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
               "Drop the %s %s from %s.".formatted(noun, inEngine(object), set.name()), command);
     } else {
       change.describe("Stop managing the %s %s.".formatted(noun, inEngine(object)), command);
+      if (object.isMarkedForDeletion()) {
+        change.warn(
+            "Its drop begins %d s after its deletion, also while this change waits for an approval. From then on it can't be cancelled."
+                .formatted(ProvisionSpec.DROP_DELAY.toSeconds()));
+      }
     }
     if (isNeverApplied(object)) {
       return change.warn(describeNeverApplied(noun, object));
