@@ -12,7 +12,11 @@ export function usePointInTime(list: BackupList) {
   const { t } = useTranslation('database');
   const [opened] = useState(() => new Date());
   const [zone, setZone] = useState<Zone>('local');
-  const [text, setText] = useState(() => toWallClock(restorableUntil ? new Date(restorableUntil) : opened, 'local'));
+  // The list may arrive after the form has opened. Its later changes must not move the proposed time.
+  const [firstEnd, setFirstEnd] = useState(restorableUntil);
+  if (restorableUntil && !firstEnd) setFirstEnd(restorableUntil);
+  const [typed, setText] = useState<string>();
+  const text = typed ?? toWallClock(firstEnd ? new Date(firstEnd) : opened, 'local');
   const instant = parseWallClock(text, zone);
   const shown = (time: string) => toWallClock(new Date(time), zone);
   // The end of the range is left to the hub, because a running database archives its newest logs first.
