@@ -194,11 +194,17 @@ public final class DecideUnit {
             .min(Comparator.naturalOrder()));
   }
 
-  /** Ignores the PVCs that are about to be replaced. */
+  /**
+   * Ignores the PVCs that are about to be replaced. A hibernated Unit creates none, because no Pod
+   * delays their deletion until the Unit is gone, and an empty one would be left behind.
+   */
   private List<PersistentVolumeClaim> desiredClaims() {
     var live = new TreeMap<>(view.children().claims());
     live.keySet().removeAll(UnboundClaims.obsolete(view));
     return ClaimObjects.claims(unit, live, view.placement().notExpandableClaims().keySet()).stream()
+        .filter(claim ->
+            !unit.getSpec().hibernates()
+                || view.children().claims().containsKey(claim.getMetadata().getName()))
         .map(claim -> UnitIds.annotate(view, VolumePolicy.withExpansions(view, claim)))
         .toList();
   }

@@ -361,6 +361,15 @@ class DecideUnitTest {
   }
 
   @Test
+  void aHibernatedUnitKeepsItsPvcButDoesNotRecreateIt() {
+    var views = new UnitViews("spec/hibernate=true");
+    assertThat(views.decide().claims()).isEmpty();
+
+    views.claims = Map.of("solo-0-data", new UnitViews().decide().claims().getFirst());
+    assertThat(views.decide().claims()).hasSize(1);
+  }
+
+  @Test
   void makesPvcsThatOutliveTheUnitUnlessAskedOtherwise() {
     var claim = new UnitViews().decide().claims().getFirst();
     assertThat(claim.getMetadata().getName()).isEqualTo("solo-0-data");
