@@ -60,6 +60,13 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
   }
 
   @Override
+  public void precheck(RestoreParameters parameters, ActionContext context) {
+    DataExchange exchange = RedisDataLayout.of(context.instance()).exchange();
+    exchange.checkOverwrite(parameters.overwrite());
+    findRestorable(parameters, exchange, context);
+  }
+
+  @Override
   public ActionResult run(RestoreParameters parameters, ActionContext context) {
     RedisDataLayout layout = RedisDataLayout.of(context.instance());
     InterruptedRestore.cleanUp(layout);
@@ -69,13 +76,19 @@ public final class RedisRestore implements AgentAction<RestoreParameters> {
         .orElseGet(() -> restore(parameters, exchange, context));
   }
 
-  private ActionResult restore(
+  private static FoundBackup findRestorable(
       RestoreParameters parameters, DataExchange exchange, ActionContext context) {
     if (exchange.hasData()) {
       requireSingleServer(context.instance());
     }
     FoundBackup backup = FoundBackup.find(parameters.from(), RedisEngine.DESCRIPTOR, context);
     checkVersion(backup.version(), context.instance().version());
+    return backup;
+  }
+
+  private ActionResult restore(
+      RestoreParameters parameters, DataExchange exchange, ActionContext context) {
+    FoundBackup backup = findRestorable(parameters, exchange, context);
     if (backup.manifest().method().equals(ClusterBackup.NAME)) {
       return restoreShard(backup, exchange, context);
     }
