@@ -49,7 +49,7 @@ spec:
                 pattern: "^[a-z0-9][-a-z0-9.]*$"
                 type: string
               database:
-                description: Name of the database.
+                description: "Name of the database, or of what the engine has instead, such as a topic."
                 maxLength: 256
                 minLength: 1
                 type: string

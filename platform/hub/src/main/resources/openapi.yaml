@@ -4638,6 +4638,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Recovery'}
         supported: {type: boolean, description: Whether the engine's plugin can recover tables.}
+        direct: {type: boolean, description: 'Whether it recovers whole databases, such as topics, without a temporary server.'}
         obstacle: {type: string, description: Why nothing can be recovered now.}
     Recovery:
       type: object

@@ -1,6 +1,5 @@
 import { Button, TextInput } from '@patternfly/react-core';
 import { useState } from 'react';
-import { useTranslation } from 'react-i18next';
 import type { Accident, BackupList } from '../../api';
 import { ActionButton } from '../../shared/ActionButton';
 import { Alert } from '../../shared/Alert';
@@ -13,6 +12,7 @@ import { Time } from '../../shared/Time';
 import { useDenial } from '../context';
 import { keyOf, useAccidentText, useWholeAccidentText, type AccidentSearch, type WholeAccident } from './accidents';
 import { RestorePointDialog } from './RestorePointDialog';
+import { useRecoveryTexts } from './useRecoveries';
 import { WindowTimeline } from './WindowTimeline';
 import { Message } from '../../shared/Message';
 
@@ -29,7 +29,7 @@ interface Props {
 }
 
 export function AccidentSection({ list, search, onOpen }: Props) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   const describe = useWholeAccidentText();
   const notOwner = useDenial('own');
   const notOperator = useDenial('operate');
@@ -134,7 +134,7 @@ export function AccidentSection({ list, search, onOpen }: Props) {
 }
 
 function Statements({ statements }: { statements: Accident[] }) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   const describe = useAccidentText();
   const format = useFormat();
   const [limit, setLimit] = useState(FIRST_STATEMENTS);
@@ -163,7 +163,7 @@ function Statements({ statements }: { statements: Accident[] }) {
 
 /** The plugin applies the filter, because it lists only so many accidents. */
 function SearchForm({ search, onSearch }: { search: AccidentSearch; onSearch: () => void }) {
-  const { t } = useTranslation('database');
+  const { t, isDirect } = useRecoveryTexts();
   const { values, update } = useForm({ database: '', table: '' });
   const searched = search.result?.searched;
   return (
@@ -176,7 +176,7 @@ function SearchForm({ search, onSearch }: { search: AccidentSearch; onSearch: ()
       }}
     >
       {!search.denial &&
-        (['database', 'table'] as const).map((name) => (
+        (isDirect ? (['database'] as const) : (['database', 'table'] as const)).map((name) => (
           <TextInput
             key={name}
             aria-label={t(`recovery.filter.${name}`)}

@@ -1,4 +1,3 @@
-import { useTranslation } from 'react-i18next';
 import { recover, type BackupList, type NewRecovery } from '../../api';
 import { ChangeDialog } from '../../shared/ChangeDialog';
 import { ChoiceField } from '../../shared/ChoiceField';
@@ -9,6 +8,7 @@ import { useDatabase } from '../context';
 import { useAccidentText, type WholeAccident } from './accidents';
 import { useAccidentChoice } from './useAccidentChoice';
 import { usePointInTime } from './usePointInTime';
+import { useRecoveryTexts } from './useRecoveries';
 
 type Scope = 'accident' | 'table' | 'schema' | 'database';
 
@@ -33,7 +33,7 @@ function scopesOf(accident: WholeAccident | undefined, hasSchemas: boolean): Sco
 }
 
 export function RecoverDialog({ list, accident, hasSchemas, onClose }: Props) {
-  const { t } = useTranslation('database');
+  const { t, isDirect } = useRecoveryTexts();
   const { path } = useDatabase();
   const format = useFormat();
   const describe = useAccidentText();
@@ -43,7 +43,7 @@ export function RecoverDialog({ list, accident, hasSchemas, onClose }: Props) {
   const stop = useAccidentChoice(stops);
   const scopes = scopesOf(accident, hasSchemas);
   const { values, bind } = useForm({
-    scope: first?.kind === 'DROP_DATABASE' ? 'database' : (scopes[0] ?? 'table'),
+    scope: isDirect || first?.kind === 'DROP_DATABASE' ? 'database' : (scopes[0] ?? 'table'),
     database: accident?.database ?? '',
     tables: accident?.tables.join('\n') ?? '',
     schemas: accident?.schemas.join('\n') ?? '',
@@ -87,16 +87,18 @@ export function RecoverDialog({ list, accident, hasSchemas, onClose }: Props) {
           {accident && !accident.isComplete && t('recovery.maybePartial')}
         </p>
       )}
-      <ChoiceField
-        {...bind('scope')}
-        label={t('recovery.what')}
-        tiles
-        choices={scopes.map((value) => ({
-          value,
-          label: t(`recovery.scope.${value}`),
-          description: t(`recovery.scope.${value}Help`),
-        }))}
-      />
+      {!isDirect && (
+        <ChoiceField
+          {...bind('scope')}
+          label={t('recovery.what')}
+          tiles
+          choices={scopes.map((value) => ({
+            value,
+            label: t(`recovery.scope.${value}`),
+            description: t(`recovery.scope.${value}Help`),
+          }))}
+        />
+      )}
       {whole ? (
         <p className="upm-break">
           {t('recovery.wholeOf', { database: whole.database })}{' '}
@@ -132,7 +134,9 @@ export function RecoverDialog({ list, accident, hasSchemas, onClose }: Props) {
       )}
       {!whole && stops.length > 1 && stop.field}
       {!accident && time.fields}
-      <CheckField {...bind('inspect')} label={t('recovery.inspectFirst')} help={t('recovery.inspectFirstHelp')} />
+      {!isDirect && (
+        <CheckField {...bind('inspect')} label={t('recovery.inspectFirst')} help={t('recovery.inspectFirstHelp')} />
+      )}
     </ChangeDialog>
   );
 }

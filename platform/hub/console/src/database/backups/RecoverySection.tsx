@@ -1,6 +1,5 @@
 import { Button, Progress } from '@patternfly/react-core';
 import { useEffect, useRef, useState } from 'react';
-import { useTranslation } from 'react-i18next';
 import { deleteRecovery, type Accident, type BackupList, type RecoveredData, type Recovery } from '../../api';
 import { ActionButton } from '../../shared/ActionButton';
 import { Alert } from '../../shared/Alert';
@@ -14,7 +13,7 @@ import { PhaseLabel } from '../controls';
 import { useAccidentText } from './accidents';
 import { InspectionPanel } from './InspectionPanel';
 import { RecoveryNotes } from './RecoveryNotes';
-import { hasEnded } from './useRecoveries';
+import { hasEnded, useRecoveryTexts } from './useRecoveries';
 import { Message } from '../../shared/Message';
 
 const STEPS: Recovery['phase'][] = ['Checking', 'Archiving', 'Restoring', 'Exporting', 'Loading', 'CleaningUp'];
@@ -29,7 +28,7 @@ export function RecoverySection({
   list: BackupList;
   accidents: Accident[];
 }) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   const { path } = useDatabase();
   const [showsAll, setShowsAll] = useState(false);
   const [deleted, setDeleted] = useState<Recovery>();
@@ -87,7 +86,7 @@ function RecoveryView({
   accidents: Accident[];
   onDelete: () => void;
 }) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   const describe = useAccidentText();
   const notOwner = useDenial('own');
   const { name, database, tables, schemas, until, created, phase, deleting, message, problem, warnings, recovered } =
@@ -163,7 +162,7 @@ function RecoveryView({
 }
 
 function RecoveredTables({ data: { database, tableCount, rows, tables } }: { data: RecoveredData }) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   const format = useFormat();
   return (
     <>

@@ -36,13 +36,15 @@ function objectOf({ kind, database, schema, qualifiedTable, detail }: Accident) 
   return qualifiedTable && detail ? `${qualifiedTable} (${detail})` : qualifiedTable;
 }
 
+const statementOf = ({ kind, detail }: Accident) => (kind === 'DROP_DATABASE' && detail) || kind.replace('_', ' ');
+
 /** Returns an accident in the words of its statement, such as "DROP TABLE public.items". */
 export function useAccidentText() {
   const { t } = useTranslation('database');
   return (accident: Accident) =>
     accident.kind === 'RESTORE_POINT'
       ? t('recovery.point.named', { name: accident.detail })
-      : `${accident.kind.replace('_', ' ')} ${objectOf(accident) || t(accident.kind === 'DROP_DEFINITION' ? 'recovery.definitions' : 'recovery.unknownName')}`;
+      : `${statementOf(accident)} ${objectOf(accident) || t(accident.kind === 'DROP_DEFINITION' ? 'recovery.definitions' : 'recovery.unknownName')}`;
 }
 
 /** Names a whole accident after its first statement. */

@@ -35,7 +35,10 @@ public record RecoverySpec(
         @JsonPropertyDescription(
             "UnitSet in the same namespace that gets the data. It needs spec.backup.")
         String unitSet,
-    @Required @Size(min = 1, max = 256) @JsonPropertyDescription("Name of the database.")
+    @Required
+        @Size(min = 1, max = 256)
+        @JsonPropertyDescription(
+            "Name of the database, or of what the engine has instead, such as a topic.")
         String database,
     @Size(min = 1, max = 512)
         @JsonPropertyDescription(
@@ -125,11 +128,16 @@ public record RecoverySpec(
 
   /** Names what is recovered, for the middle of a message. */
   public String subject() {
+    return subject("database");
+  }
+
+  /** Likewise, with the engine's word for a database. */
+  public String subject(String databaseTerm) {
     String parts =
         Stream.of(describe("schema", schemas), describe("table", allTables()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" and "));
-    return (parts.isEmpty() ? "" : parts + " of ") + "database " + database;
+    return (parts.isEmpty() ? "" : parts + " of ") + databaseTerm + " " + database;
   }
 
   private static String describe(String kind, List<String> names) {

@@ -45,6 +45,8 @@ import java.util.stream.Stream;
  *   <li>A UnitSet that the Recovery doesn't own is neither used nor deleted.
  *   <li>An inspected server is rebuilt before its export, so no change of a user is loaded. It
  *       holds no other Recovery back until its own load is requested.
+ *   <li>If the check says that the engine restores directly, each checked unit downloads its part
+ *       instead, and there is no temporary set.
  * </ol>
  */
 final class DecideRecovery {
@@ -67,6 +69,7 @@ final class DecideRecovery {
   private final Recovery recovery;
   private final RecoveryStatus status;
   private final RecoveryObjects objects;
+  private final List<String> directUnits;
   private final RecoveryReport report;
   private final List<Write> writes = new ArrayList<>();
 
@@ -75,7 +78,8 @@ final class DecideRecovery {
     this.recovery = observed.recovery();
     this.status = RecoveryObservation.statusOf(recovery, observed.now());
     this.objects = new RecoveryObjects(recovery);
-    this.report = new RecoveryReport(recovery, observed.now());
+    this.directUnits = observed.directUnits();
+    this.report = new RecoveryReport(recovery, observed.now(), !directUnits.isEmpty());
   }
 
   static RecoveryDecision decide(RecoveryObservation observed) {
@@ -134,17 +138,24 @@ final class DecideRecovery {
               .orElseGet(() -> enterInTurn(Phase.CHECKING));
       case CHECKING ->
           follow(checkSpace("check", set), _ -> report.entering(Phase.ARCHIVING, status));
-      case ARCHIVING ->
-          archiveLogs("flush", set)
-              .orElseGet(() ->
-                  report.entering(Phase.RESTORING, status.withTemporarySet(objects.setName())));
+      case ARCHIVING -> archiveLogs("flush", set).orElseGet(this::afterArchiving);
       case RESTORING -> restore(set);
       case INSPECTING -> lostTemporarySet().map(this::giveUp).orElseGet(this::inspect);
       case REPLAYING -> lostTemporarySet().map(this::giveUp).orElseGet(() -> replay(set));
-      case EXPORTING -> export(set);
+      case EXPORTING -> directUnits.isEmpty() ? export(set) : download(set);
       case LOADING -> load(set);
       case CLEANING_UP, SUCCEEDED, FAILED -> status;
     };
+  }
+
+  private RecoveryStatus afterArchiving() {
+    if (directUnits.isEmpty()) {
+      return report.entering(Phase.RESTORING, status.withTemporarySet(objects.setName()));
+    }
+    return recovery.getSpec().holdsLoad()
+        ? giveUp(
+            "This engine recovers without a temporary set, so there is nothing to inspect. Omit spec.inspect.")
+        : report.entering(Phase.EXPORTING, status);
   }
 
   /** Two loads could each pass the check, and fill a volume together. */
@@ -179,14 +190,20 @@ final class DecideRecovery {
     if (observed.primary().isEmpty()) {
       return attempts(step).decide(Optional.empty());
     }
-    State all = new Done(Map.of(), /* message= */ "");
-    for (String unit :
+    return onEachUnit(
+        step,
         Stream.concat(observed.primary().stream(), observed.readyUnits().stream())
             .distinct()
-            .toList()) {
+            .toList(),
+        unit -> objects.step(RecoveryActions.CHECK, set, unit));
+  }
+
+  /** The step runs on all units at once, and is done when it is on each. */
+  private State onEachUnit(String step, List<String> units, Function<String, GrpcCallSpec> call) {
+    State all = new Done(Map.of(), /* message= */ "");
+    for (String unit : units) {
       String ordinal = unit.substring(unit.lastIndexOf('-') + 1);
-      switch (attempts(step + ordinal)
-          .decide(Optional.of(objects.step(RecoveryActions.CHECK, set, unit)))) {
+      switch (attempts(step + ordinal).decide(Optional.of(call.apply(unit)))) {
         case GivenUp refusal -> {
           return refusal;
         }
@@ -321,12 +338,23 @@ final class DecideRecovery {
                 .orElseGet(() -> giveUp("The plugin has not reported its dump.")));
   }
 
+  private RecoveryStatus download(UnitSet set) {
+    return follow(
+        onEachUnit(
+            "download",
+            directUnits,
+            unit -> objects.step(RecoveryActions.DOWNLOAD, set, unit, directUnits)),
+        _ -> report.entering(Phase.LOADING, status));
+  }
+
   private RecoveryStatus load(UnitSet set) {
     deleteTemporarySet();
     StepAttempts load = attempts(LOAD_STEP);
     // A load that has started uses a part of the space already.
     State space =
-        load.hasStarted() ? new Done(Map.of(), /* message= */ "") : checkSpace("space", set);
+        load.hasStarted() || !directUnits.isEmpty()
+            ? new Done(Map.of(), /* message= */ "")
+            : checkSpace("space", set);
     return follow(
         space instanceof Done ? load.decide(onPrimary(RecoveryActions.LOAD, set)) : space,
         values ->
@@ -345,7 +373,7 @@ final class DecideRecovery {
         .filter(call -> call.getStatus() == null || !call.getStatus().ended())
         .forEach(call -> writes.add(new Write(Verb.CANCEL, call)));
     if (status.temporarySet() == null) {
-      return report.ended(status, Optional.empty());
+      return discardDownloads();
     }
     deleteTemporarySet();
     boolean isSetGone =
@@ -367,6 +395,19 @@ final class DecideRecovery {
       case Done _ when isSetGone -> report.ended(status, Optional.empty());
       default -> report.running(status, "deleting UnitSet " + objects.setName());
     };
+  }
+
+  /** A unit that is down deletes its files by itself later. */
+  private RecoveryStatus discardDownloads() {
+    List<String> units = observed.readyUnitsWithDownloads();
+    return observed
+        .set()
+        .map(set ->
+            follow(
+                onEachUnit(
+                    "discard", units, unit -> objects.step(RecoveryActions.DISCARD, set, unit)),
+                _ -> report.ended(status, Optional.empty())))
+        .orElseGet(() -> report.ended(status, Optional.empty()));
   }
 
   private RecoveryStatus follow(

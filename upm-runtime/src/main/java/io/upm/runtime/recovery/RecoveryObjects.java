@@ -24,6 +24,7 @@ import io.upm.runtime.backup.TemporarySet;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.BackupDescriptor;
 import io.upm.spi.action.RecoveryActions;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,6 +132,11 @@ record RecoveryObjects(Recovery recovery) {
 
   /** Builds the spec of a call of one of the {@link RecoveryActions}. */
   GrpcCallSpec step(String action, UnitSet original, String unit) {
+    return step(action, original, unit, /* directUnits= */ List.of());
+  }
+
+  /** Likewise, for a step of the units that read the archive themselves. */
+  GrpcCallSpec step(String action, UnitSet original, String unit, List<String> directUnits) {
     RecoverySpec spec = recovery.getSpec();
     ObjectNode parameters =
         JsonNodeFactory.instance
@@ -138,6 +144,9 @@ record RecoveryObjects(Recovery recovery) {
             .put("unitSet", spec.unitSet())
             .put("id", id())
             .put("database", spec.database());
+    if (!directUnits.isEmpty()) {
+      directUnits.forEach(parameters.put("until", spec.until()).putArray("units")::add);
+    }
     Optional.ofNullable(spec.table()).ifPresent(table -> parameters.put("table", table));
     spec.tables().forEach(table -> parameters.withArrayProperty("tables").add(table));
     spec.schemas().forEach(schema -> parameters.withArrayProperty("schemas").add(schema));

@@ -3,6 +3,7 @@ package io.upm.runtime.recovery;
 import io.upm.api.Backup;
 import io.upm.api.BackupSchedule;
 import io.upm.api.GrpcCall;
+import io.upm.api.GrpcCallSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.Recovery;
@@ -13,8 +14,10 @@ import io.upm.api.UnitSetStatus;
 import io.upm.api.UnitStatus;
 import io.upm.operations.NamespaceReader;
 import io.upm.operations.backup.Retention;
+import io.upm.records.recovery.RecoveryCodec;
 import io.upm.runtime.backup.TemporarySet;
 import io.upm.runtime.steps.StepCalls;
+import io.upm.spi.action.RecoveryActions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +101,27 @@ record RecoveryObservation(
         .filter(
             unit -> unit.getStatus() != null && unit.getStatus().phase() == UnitStatus.Phase.READY)
         .map(unit -> unit.getMetadata().getName())
+        .toList();
+  }
+
+  /** Returns the units that read the archive themselves; none if a temporary set does that. */
+  List<String> directUnits() {
+    return calls.stream()
+        .filter(
+            call -> call.getStatus() != null && RecoveryCodec.isDirect(call.getStatus().values()))
+        .map(call -> call.getSpec().targetUnit())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  List<String> readyUnitsWithDownloads() {
+    return calls.stream()
+        .map(GrpcCall::getSpec)
+        .filter(call -> call.action().equals(RecoveryActions.DOWNLOAD))
+        .map(GrpcCallSpec::targetUnit)
+        .filter(readyUnits()::contains)
+        .distinct()
         .toList();
   }
 

@@ -86,7 +86,7 @@ public final class RecoveryReconciler implements Reconciler<Recovery> {
                   "This Recovery is a restored copy of an earlier one, so it doesn't run.");
       return statuses.writeImmediately(
           live,
-          new RecoveryReport(live, now).ended(copied, Optional.empty()),
+          new RecoveryReport(live, now, /* isDirect= */ false).ended(copied, Optional.empty()),
           Optional.of(Duration.ZERO));
     }
     Recovery recovery = live.getStatus() == null && !live.isMarkedForDeletion() ? hold(live) : live;

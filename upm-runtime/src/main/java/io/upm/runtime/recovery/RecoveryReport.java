@@ -20,8 +20,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Writes the messages and conditions of a Recovery's status. Has no side effects. */
-record RecoveryReport(Recovery recovery, Instant now) {
+/**
+ * Writes the messages and conditions of a Recovery's status. Has no side effects.
+ *
+ * @param isDirect whether the set's own units read the archive, instead of a temporary set
+ */
+record RecoveryReport(Recovery recovery, Instant now, boolean isDirect) {
   RecoveryStatus entering(Phase phase, RecoveryStatus status) {
     return running(status.withPhase(phase, now), /* detail= */ "");
   }
@@ -35,7 +39,10 @@ record RecoveryReport(Recovery recovery, Instant now) {
           case RESTORING -> "Step 3 of 6, restoring into a temporary set";
           case INSPECTING -> "The load is queued";
           case REPLAYING -> "Step 3 of 6, updating the temporary set";
-          case EXPORTING -> "Step 4 of 6, exporting the data";
+          case EXPORTING ->
+              isDirect
+                  ? "Steps 3 and 4 of 6, downloading the data"
+                  : "Step 4 of 6, exporting the data";
           case LOADING -> "Step 5 of 6, loading the data into " + recovery.getSpec().unitSet();
           case CLEANING_UP, SUCCEEDED, FAILED -> "Step 6 of 6, cleaning up";
         };
@@ -99,13 +106,22 @@ record RecoveryReport(Recovery recovery, Instant now) {
                 status.conditions(), conditions, recovery.getMetadata().getGeneration(), now));
   }
 
-  private static String describeFailure(RecoveryStatus status) {
+  private String describeFailure(RecoveryStatus status) {
     return withPeriod(String.valueOf(status.failure()))
-        + (status.dump() == null ? " No data were changed." : " Nothing was overwritten.");
+        + (status.dump() == null && !isDirect
+            ? " No data were changed."
+            : " Nothing was overwritten.");
   }
 
   private String describe(RecoveredStatus data) {
     RecoverySpec spec = recovery.getSpec();
+    if (isDirect) {
+      return "%s is back%s, with %s."
+          .formatted(
+              spec.database(),
+              data.database().equals(spec.database()) ? "" : " as " + data.database(),
+              count(data.rows(), "record"));
+    }
     String tables = count(data.tableCount(), "table");
     String rows = count(data.rows(), "row");
     if (spec.allTables().isEmpty() && spec.schemas().isEmpty()) {
@@ -119,6 +135,10 @@ record RecoveryReport(Recovery recovery, Instant now) {
 
   private String describeLeftovers(String cause) {
     RecoverySpec spec = recovery.getSpec();
+    if (isDirect) {
+      return "The cleanup is incomplete. %s The units repeat it after a day."
+          .formatted(withPeriod(cause));
+    }
     return "The cleanup is incomplete. %s If they exist, delete the folder %s/%s_recovery/%4$s/ of BackupStore %5$s, and drop the staging objects with %4$s in their names."
         .formatted(
             withPeriod(cause),

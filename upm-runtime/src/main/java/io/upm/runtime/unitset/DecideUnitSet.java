@@ -242,7 +242,7 @@ public final class DecideUnitSet {
   }
 
   private List<Unit> desiredUnits(SetPlan plan, ScaleIn scaleIn, RollingOrder.Rollout rollout) {
-    RestoreFromSpec restore = InitialRestore.forUnits(view).orElse(null);
+    RestoreFromSpec restore = InitialRestore.forUnits(view, plan.engine()).orElse(null);
     var units = new ArrayList<Unit>();
     for (int ordinal = 0; ordinal < scaleIn.count(); ordinal++) {
       Optional<Unit> live = view.unit(ordinal);

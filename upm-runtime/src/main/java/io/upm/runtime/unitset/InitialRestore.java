@@ -1,9 +1,15 @@
 package io.upm.runtime.unitset;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.Unit;
+import io.upm.api.UnitSet;
+import io.upm.runtime.engine.Engine;
 import io.upm.runtime.topology.TopologyObjects.TopologyState;
+import io.upm.spi.action.BackupDescriptor;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Decides whether the Units of a set still get its {@code restoreFrom}. Has no side effects.
@@ -16,9 +22,24 @@ import java.util.Optional;
 final class InitialRestore {
   private InitialRestore() {}
 
-  static Optional<RestoreFromSpec> forUnits(ObservedSet view) {
+  static Optional<RestoreFromSpec> forUnits(ObservedSet view, Engine engine) {
     return Optional.ofNullable(view.set().getSpec().restoreFrom())
-        .filter(_ -> view.set().getSpec().standbyOf() == null && !isComplete(view));
+        .filter(_ -> view.set().getSpec().standbyOf() == null && !isComplete(view))
+        .map(from -> withSetCreation(from, view.set(), engine));
+  }
+
+  private static RestoreFromSpec withSetCreation(RestoreFromSpec from, UnitSet set, Engine engine) {
+    Map<String, Set<String>> restorers = engine.restorers();
+    if (set.effectiveSpec().units() < 2
+        || !restorers
+            .getOrDefault(from.actionName(restorers.keySet()), Set.of())
+            .contains(BackupDescriptor.SET_CREATED)
+        || !(from.parameterTree().deepCopy() instanceof ObjectNode parameters)) {
+      return from;
+    }
+    parameters.put(BackupDescriptor.SET_CREATED, set.getMetadata().getCreationTimestamp());
+    return new RestoreFromSpec(
+        from.backup(), from.action(), parameters, from.secretRef(), from.store(), from.snapshot());
   }
 
   private static boolean isComplete(ObservedSet view) {

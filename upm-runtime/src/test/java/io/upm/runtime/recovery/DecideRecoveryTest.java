@@ -39,6 +39,37 @@ class DecideRecoveryTest {
   }
 
   @Test
+  void eachUnitOfAnEngineThatRestoresDirectlyDownloadsAndCleansUp() {
+    world.restoresDirectly = true;
+
+    world.runUntil(() -> world.recovery.ended() || world.temporarySet.isPresent());
+
+    assertThat(world.status().message()).isEqualTo("shop is back, with 1,039 records.");
+    assertThat(world.callNames())
+        .containsExactly(
+            "check0-1",
+            "check1-1",
+            "flush-1",
+            "download0-1",
+            "download1-1",
+            "load-1",
+            "discard0-1",
+            "discard1-1");
+    assertThat(String.valueOf(world.calls.get(4).getSpec().parameters()))
+        .contains("before:7", "orders-0", "orders-1");
+  }
+
+  @Test
+  void aRefusedDownloadIsDiscardedOnAllUnits() {
+    world.restoresDirectly = true;
+    world.refusalsByCallSuffix.put("download1-1", "The volume is too small.");
+
+    assertThat(world.runToEnd().message()).startsWith("The volume is too small.");
+    assertThat(world.unitsThatGot(RecoveryActions.LOAD)).isEmpty();
+    assertThat(world.unitsThatGot(RecoveryActions.DISCARD)).containsExactly("orders-0", "orders-1");
+  }
+
+  @Test
   void theTemporarySetArchivesNothingAndKeepsTheNetworkPolicy() {
     world.runUntil(() -> world.temporarySet.isPresent());
 

@@ -49,6 +49,7 @@ final class RecoveryWorld {
   String primary = "orders-0";
   boolean setExists = true;
   boolean isTemporaryReady = true;
+  boolean restoresDirectly;
   boolean hasVolume;
   boolean hasDump;
   Instant now = Instant.parse("2026-11-22T14:00:00Z");
@@ -159,6 +160,9 @@ final class RecoveryWorld {
       return RecoveryCodec.encodeRefusal(refusal);
     }
     String action = call.getSpec().action();
+    if (restoresDirectly && action.equals(RecoveryActions.CHECK)) {
+      return RecoveryCodec.encodeDirect();
+    }
     hasDump =
         action.equals(RecoveryActions.EXPORT)
             || (hasDump && !action.equals(RecoveryActions.DISCARD));

@@ -66,6 +66,16 @@ public record BackupDescriptor(String discard) {
    */
   public static final String LOG_ARCHIVE = "logArchive";
 
+  /**
+   * The parameter of a restore action whose units each read the archive. In a set of several units
+   * it gets the time of the set's creation, on which they can agree while the archive grows.
+   */
+  public static final String SET_CREATED = "setCreated";
+
+  /** The description of that parameter. */
+  public static final String SET_CREATED_DESCRIPTION =
+      "Set by UPM: when the UnitSet was created. The target latest is not after it.";
+
   public BackupDescriptor {
     Objects.requireNonNull(discard, "discard");
   }

@@ -28,6 +28,9 @@ public final class RecoveryActions {
   /** Dumps the data from the temporary server to the object store. */
   public static final String EXPORT = "recovery-export";
 
+  /** Replaces {@link #EXPORT} if the set's own units read the archive. It runs on each of them. */
+  public static final String DOWNLOAD = "recovery-download";
+
   /** Loads that dump into the primary, and overwrites nothing. */
   public static final String LOAD = "recovery-load";
 

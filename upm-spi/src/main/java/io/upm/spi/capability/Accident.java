@@ -13,7 +13,8 @@ import java.util.List;
  *     unknown; for a schema, it has only that
  * @param transaction the transaction's id, as the engine shows it
  * @param target the restore's parameter {@code until} that stops just before the accident
- * @param detail the name of the column, the partitions or the restore point; otherwise empty
+ * @param detail the name of the column, the partitions or the restore point; for a dropped
+ *     database, the engine's own name of the statement, if it has one; otherwise empty
  * @param rows the rows that were updated or deleted, or an estimate of those that were dropped; 0
  *     if that is unknown
  */
@@ -93,6 +94,11 @@ public record Accident(
         target,
         name,
         /* rows= */ 0);
+  }
+
+  /** Returns the first words of its statement, as the engine has them. */
+  public String statement() {
+    return kind == Kind.DROP_DATABASE && !detail.isEmpty() ? detail : kind.statement();
   }
 
   /** Two scans of one log may differ in their counts, but not in the rest. */

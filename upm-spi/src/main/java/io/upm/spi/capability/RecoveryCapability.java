@@ -30,6 +30,16 @@ public non-sealed interface RecoveryCapability extends Capability {
   /** Deletes the dump, and what an unfinished load has left in the primary. */
   void discard(RecoveryParameters request, ActionContext context);
 
+  /**
+   * Whether the set's own units read the archive, so that no temporary set is needed. The host then
+   * runs {@link #export} and {@link #discard} on each unit that has passed the {@link #check}. The
+   * export's request has the target and those units, and reports its folder on the unit as the
+   * dump's location. The data are whole databases.
+   */
+  default boolean restoresDirectly() {
+    return false;
+  }
+
   /** Writes a restore point into the primary's log, which {@link #accidents} then lists. */
   void createRestorePoint(String name, ActionContext context);
 

@@ -36,4 +36,8 @@ public record RecoveryParameters(
     @JsonPropertyDescription("Digest of the dump, as the export reported it.")
         @Nullable String digest,
     @JsonPropertyDescription("Disk space of the data, as the export reported it.")
-        @Nullable Long diskBytes) {}
+        @Nullable Long diskBytes,
+    @JsonPropertyDescription("Target, for an engine that restores directly.")
+        @Nullable String until,
+    @JsonPropertyDescription("Units that take part, for an engine that restores directly.")
+        @Nullable List<String> units) {}

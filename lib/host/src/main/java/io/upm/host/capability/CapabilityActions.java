@@ -179,12 +179,16 @@ public final class CapabilityActions {
             "checks the unit's disk space.",
             withRefusal((request, context) -> {
               recovery.check(request, context);
-              return done("The unit has enough disk space.");
+              return recovery.restoresDirectly()
+                  ? new ActionResult("The unit can take part.", RecoveryCodec.encodeDirect())
+                  : done("The unit has enough disk space.");
             })),
         recoveryStep(
-            RecoveryActions.EXPORT,
+            recovery.restoresDirectly() ? RecoveryActions.DOWNLOAD : RecoveryActions.EXPORT,
             Engine.RUNNING,
-            "dumps the data from the temporary server.",
+            recovery.restoresDirectly()
+                ? "downloads the unit's part of the data."
+                : "dumps the data from the temporary server.",
             withRefusal((request, context) ->
                 new ActionResult(
                     "The dump is complete.",

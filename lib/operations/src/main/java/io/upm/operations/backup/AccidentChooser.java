@@ -217,8 +217,7 @@ public record AccidentChooser(UnitSet set, AccidentList list) {
     }
     return meant
         .ofDatabase()
-        .orElseThrow(
-            () -> notFound("accident in database " + database, similarDatabases(database)));
+        .orElseThrow(() -> notFound("accident of " + database, similarDatabases(database)));
   }
 
   private List<String> warnings(

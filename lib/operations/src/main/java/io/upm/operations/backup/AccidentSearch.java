@@ -210,13 +210,12 @@ public record AccidentSearch(
 
   /** Describes an accident, for the middle of a message. */
   public static String describe(Accident accident) {
-    return "%s %s at %s (transaction %s)"
+    return "%s %s at %s (%s %s)"
         .formatted(
-            accident.kind() == Accident.Kind.RESTORE_POINT
-                ? "restore point"
-                : accident.kind().statement(),
+            accident.kind() == Accident.Kind.RESTORE_POINT ? "restore point" : accident.statement(),
             accident.hasName() ? accident.objectName() : "with an unknown name",
             accident.time().truncatedTo(ChronoUnit.SECONDS),
+            accident.statement().equals(accident.kind().statement()) ? "transaction" : "id",
             accident.transaction());
   }
 }

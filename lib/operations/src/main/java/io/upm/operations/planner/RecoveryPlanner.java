@@ -18,6 +18,7 @@ import io.upm.operations.ViewException;
 import io.upm.operations.backup.AccidentSearch;
 import io.upm.operations.backup.RecoveryChoice;
 import io.upm.operations.backup.RecoveryScope;
+import io.upm.operations.backup.RecoveryStyle;
 import io.upm.operations.backup.RestoreChoice;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.DataOrigin;
@@ -91,6 +92,7 @@ public final class RecoveryPlanner {
   private final Instant now;
   private final StoredSet inCluster;
   private final boolean canInspect;
+  private final RecoveryStyle style;
 
   /**
    * @param bucket reads the set's backups from its store; it is called only if no Backup object
@@ -118,6 +120,7 @@ public final class RecoveryPlanner {
     this.name = set.getMetadata().getName();
     this.bucket = bucket;
     this.now = now;
+    this.style = engine.map(RecoveryStyle::of).orElse(RecoveryStyle.TABLES);
     this.canInspect = engine.stream().allMatch(spec -> spec.hasAction(RecoveryActions.REPLAY));
     if (engine.filter(one -> !AccidentSearch.isSupportedBy(one, set)).isPresent()) {
       throw ViewException.withCommand(
@@ -171,6 +174,10 @@ public final class RecoveryPlanner {
   /** Returns the set's recovery window, given that a recovery first archives the newest logs. */
   public Optional<RecoveryWindow> window() {
     return ownWindow(found, set, store);
+  }
+
+  public RecoveryStyle style() {
+    return style;
   }
 
   /** Returns the set's Recoveries, with the newest first. */
@@ -291,6 +298,12 @@ public final class RecoveryPlanner {
   }
 
   private Planned plan(RecoverySpec spec, RestoreChoice choice, String moment) {
+    if (style.isDirect()
+        && (spec.holdsLoad() || !spec.allTables().isEmpty() || !spec.schemas().isEmpty())) {
+      throw refusal(
+          "UPM recovers a whole %s of %s, without tables, schemas or an inspection. Name only the %1$s."
+              .formatted(style.databaseTerm(), name));
+    }
     if (spec.holdsLoad() && !canInspect) {
       String message =
           "The set's version of the plugin for %s can't wait for an inspection. Upgrade the plugin, or "
@@ -313,29 +326,45 @@ public final class RecoveryPlanner {
     for (Unit unit : found.units()) {
       plan.warnIf(
           unit.getStatus() == null || unit.getStatus().phase() != UnitStatus.Phase.READY,
-          "%s is not ready, so its disk space may not be checked."
+          (style.isDirect()
+                  ? "%s is not ready, so it gets none of the data."
+                  : "%s is not ready, so its disk space may not be checked.")
               .formatted(unit.getMetadata().getName()));
     }
-    return new Planned(
-        plan,
-        List.of(
-            "UPM recovers %s as it was %s.".formatted(spec.subject(), moment),
-            "It restores backup %s into a temporary set, which needs the memory and %sdisk space of one unit."
-                .formatted(choice.base().id(), spec.holdsLoad() ? "twice the " : ""),
-            (spec.holdsLoad()
-                    ? "It then waits, so that you can query that set and move it forward. On your command, it copies the data into %s."
-                    : "It copies the data from there into %s, whose clients keep working.")
-                .formatted(name),
-            "Nothing is overwritten. If a name is taken, the copy gets another one."));
+    return new Planned(plan, describeSteps(spec, choice, moment));
   }
 
-  private static void checkAgainst(Recovery other, RecoverySpec spec, OperationPlan plan) {
+  private List<String> describeSteps(RecoverySpec spec, RestoreChoice choice, String moment) {
+    String goal =
+        "UPM recovers %s as it was %s.".formatted(spec.subject(style.databaseTerm()), moment);
+    if (style.isDirect()) {
+      return List.of(
+          goal,
+          "The units of %s download it from backup %s and the archive, while clients keep working."
+              .formatted(name, choice.base().id()),
+          "Nothing is overwritten. An empty %s with its name is replaced, and otherwise the copy gets another name."
+              .formatted(style.databaseTerm()),
+          "Its consumers get their positions back only if they are stopped.");
+    }
+    return List.of(
+        goal,
+        "It restores backup %s into a temporary set, which needs the memory and %sdisk space of one unit."
+            .formatted(choice.base().id(), spec.holdsLoad() ? "twice the " : ""),
+        (spec.holdsLoad()
+                ? "It then waits, so that you can query that set and move it forward. On your command, it copies the data into %s."
+                : "It copies the data from there into %s, whose clients keep working.")
+            .formatted(name),
+        "Nothing is overwritten. If a name is taken, the copy gets another one.");
+  }
+
+  private void checkAgainst(Recovery other, RecoverySpec spec, OperationPlan plan) {
     String otherName = other.getMetadata().getName();
     boolean isSame = other.getSpec().equals(spec) && !other.isMarkedForDeletion();
     if (isSame && !other.ended()) {
       throw ViewException.withCommand(
           ViewException.Kind.REFUSED,
-          "Recovery %s is already recovering %s.".formatted(otherName, spec.subject()),
+          "Recovery %s is already recovering %s."
+              .formatted(otherName, spec.subject(style.databaseTerm())),
           "To see its progress, run: upm recover %s -n %s"
               .formatted(spec.unitSet(), other.getMetadata().getNamespace()));
     }

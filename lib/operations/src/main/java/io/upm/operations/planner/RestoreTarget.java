@@ -1,5 +1,6 @@
 package io.upm.operations.planner;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import io.upm.api.RestoreFromSpec;
 import io.upm.api.UnitSet;
 import io.upm.operations.NamespaceReader;
 import io.upm.operations.ViewException;
+import io.upm.spi.action.BackupDescriptor;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,7 +58,15 @@ public record RestoreTarget(NamespaceReader cluster, String name) {
             from != null
                 && (from.backup() != null
                     || from.needsSnapshot()
-                    || from.parameterTree().equals(call.getSpec().parameterTree())));
+                    || from.parameterTree().equals(requestedParameters(call))));
+  }
+
+  /** Leaves out the one that the runtime adds. */
+  private static JsonNode requestedParameters(GrpcCall call) {
+    JsonNode all = call.getSpec().parameterTree();
+    return all instanceof ObjectNode fields
+        ? fields.deepCopy().without(BackupDescriptor.SET_CREATED)
+        : all;
   }
 
   private Optional<GrpcCall> failedCall(@Nullable RestoreFromSpec from) {

@@ -31,6 +31,7 @@ public final class RecoveryCodec {
   private static final String TOTALS = "totals";
   private static final String DUMP = "dump";
   private static final String REFUSAL = "refusal";
+  private static final String DIRECT = "direct";
 
   private RecoveryCodec() {}
 
@@ -91,6 +92,15 @@ public final class RecoveryCodec {
   /** Returns the result of a step that has changed nothing, and that a retry would not help. */
   public static Map<String, String> encodeRefusal(String message) {
     return Map.of(REFUSAL, message);
+  }
+
+  /** Returns the result of a check by an engine that needs no temporary set. */
+  public static Map<String, String> encodeDirect() {
+    return Map.of(DIRECT, "true");
+  }
+
+  public static boolean isDirect(Map<String, String> values) {
+    return values.containsKey(DIRECT);
   }
 
   public static Optional<String> decodeRefusal(Map<String, String> values) {

@@ -55,7 +55,7 @@ import picocli.CommandLine.ParseResult;
 @Command(
     name = "recover",
     description = {
-      "Brings dropped or changed tables, schemas or a database back into a running set. Without options, it lists the"
+      "Brings dropped or changed tables, schemas, a database or a topic back into a running set. Without options, it lists the"
           + " accidents and restore points in the recovery window. Nothing is overwritten: if a name is taken, the copy gets another one."
     },
     exitCodeList = {
@@ -70,7 +70,8 @@ import picocli.CommandLine.ParseResult;
       "  upm recover demo --accident 755",
       "  upm recover demo --restore-point before-v42",
       "  upm recover demo --database shop --table items --table orders",
-      "  upm recover demo --database shop --until 2026-11-22T14:03:59Z"
+      "  upm recover demo --database shop --until 2026-11-22T14:03:59Z",
+      "  upm recover events --topic orders"
     })
 public final class RecoverCommand extends BaseCommand {
   private static final List<String> TARGET_OPTIONS =
@@ -123,9 +124,9 @@ public final class RecoverCommand extends BaseCommand {
   private @Nullable String accident;
 
   @Option(
-      names = "--database",
+      names = {"--database", "--topic"},
       paramLabel = "DATABASE",
-      description = "Database to recover, or the one that had the tables or schemas.")
+      description = "Database or topic to recover, or the database that had the tables or schemas.")
   private @Nullable String database;
 
   @Option(
@@ -249,7 +250,7 @@ public final class RecoverCommand extends BaseCommand {
       if (database == null && given.contains(option)) {
         throw new CliException(
             ExitCodes.USAGE,
-            "%s needs --database. To list the accidents, omit both.".formatted(option));
+            "%s needs --database or --topic. To list the accidents, omit both.".formatted(option));
       }
     }
     if (inspect && given.isEmpty()) {
@@ -282,8 +283,8 @@ public final class RecoverCommand extends BaseCommand {
   private void list(PlanRunner runner, RecoveryPlanner planner, UnitSet set)
       throws InterruptedException {
     AccidentList list = AccidentSearch.forAll(set).run(runner.cluster().client(), progress());
-    var lines = new ArrayList<>(AccidentText.list(set, list, planner.window()));
-    lines.addAll(RecoveryText.recoveries(planner.recoveries()));
+    var lines = new ArrayList<>(AccidentText.list(set, list, planner.window(), planner.style()));
+    lines.addAll(RecoveryText.recoveries(planner.recoveries(), planner.style()));
     List<Group> groups = AccidentGroup.of(list.accidents()).stream().map(Group::of).toList();
     print(runner, new Listing(list.accidents(), groups, list.notes(), list.incomplete()), lines);
   }

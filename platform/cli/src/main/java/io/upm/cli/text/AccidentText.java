@@ -6,6 +6,7 @@ import io.upm.api.UnitSet;
 import io.upm.cli.support.Printable;
 import io.upm.cli.text.Table.Column;
 import io.upm.operations.backup.AccidentGroup;
+import io.upm.operations.backup.RecoveryStyle;
 import io.upm.operations.catalog.RecoveryWindow;
 import io.upm.spi.capability.Accident;
 import io.upm.spi.capability.Accident.Kind;
@@ -26,21 +27,35 @@ public final class AccidentText {
   private AccidentText() {}
 
   /** Returns a table of the accidents, what it may lack, and the command for the newest one. */
-  public static List<String> list(UnitSet set, AccidentList list, Optional<RecoveryWindow> window) {
+  public static List<String> list(
+      UnitSet set, AccidentList list, Optional<RecoveryWindow> window, RecoveryStyle style) {
     List<AccidentGroup> groups = AccidentGroup.of(list.accidents());
     var table =
-        new Table(
-            Column.of("TIME"),
-            Column.of("STATEMENT"),
-            Column.of("DATABASE"),
-            Column.of("OBJECT"),
-            Column.of("ROWS"),
-            Column.of("TRANSACTION"));
+        style.isDirect()
+            ? new Table(
+                Column.of("TIME"),
+                Column.of("STATEMENT"),
+                Column.of("NAME"),
+                Column.of("RECORDS"),
+                Column.of("ID"))
+            : new Table(
+                Column.of("TIME"),
+                Column.of("STATEMENT"),
+                Column.of("DATABASE"),
+                Column.of("OBJECT"),
+                Column.of("ROWS"),
+                Column.of("TRANSACTION"));
     Stream.concat(
             groups.stream().map(AccidentGroup::statements),
             list.accidents().stream().filter(one -> one.kind() == Kind.RESTORE_POINT).map(List::of))
         .sorted(Comparator.comparing((List<Accident> one) -> one.getFirst().time()).reversed())
-        .forEach(statements -> addRows(table, statements));
+        .forEach(statements -> {
+          if (style.isDirect()) {
+            statements.forEach(one -> addWhole(table, one));
+          } else {
+            addRows(table, statements);
+          }
+        });
     var lines =
         new ArrayList<>(
             list.accidents().isEmpty()
@@ -51,8 +66,23 @@ public final class AccidentText {
     lines.add("");
     window.map(RecoveryWindow::describe).ifPresent(lines::add);
     list.notes().stream().map(Printable::line).forEach(lines::add);
-    lines.add(Printable.line(advice(set, list, groups)));
+    lines.add(Printable.line(advice(set, list, groups, style)));
     return lines;
+  }
+
+  private static void addWhole(Table table, Accident one) {
+    table.row(
+        one.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+        one.statement(),
+        Printable.line(one.objectName()),
+        rowsOf(one),
+        Printable.line(one.transaction()));
+  }
+
+  private static String rowsOf(Accident one) {
+    return one.rows() == 0
+        ? ""
+        : String.format(Locale.ROOT, "%s%,d", one.kind().changesRows() ? "" : "~", one.rows());
   }
 
   /** The further statements of an accident have their delay instead of a time. */
@@ -63,13 +93,10 @@ public final class AccidentText {
           one.equals(first)
               ? one.time().truncatedTo(ChronoUnit.SECONDS).toString()
               : "  + %d s".formatted(Duration.between(first.time(), one.time()).toSeconds()),
-          one.kind().statement(),
+          one.statement(),
           one.kind() == Kind.RESTORE_POINT ? "" : orUnknown(one.database()),
           one.kind() == Kind.DROP_DATABASE ? "" : orUnknown(one.objectName()),
-          one.rows() == 0
-              ? ""
-              : String.format(
-                  Locale.ROOT, "%s%,d", one.kind().changesRows() ? "" : "~", one.rows()),
+          rowsOf(one),
           Printable.line(one.transaction()));
     }
     if (statements.size() > MAX_STATEMENTS) {
@@ -87,11 +114,23 @@ public final class AccidentText {
     return name.isEmpty() ? "(unknown)" : Printable.line(name);
   }
 
-  private static String advice(UnitSet set, AccidentList list, List<AccidentGroup> groups) {
+  private static String advice(
+      UnitSet set, AccidentList list, List<AccidentGroup> groups, RecoveryStyle style) {
     String command =
         "upm recover %s -n %s"
             .formatted(set.getMetadata().getName(), set.getMetadata().getNamespace());
     AccidentGroup newest = groups.stream().filter(one -> !one.isRoutine()).findFirst().orElse(null);
+    if (style.isDirect()) {
+      return newest == null
+          ? "To recover a %s as of a time, run: %s %s NAME --until TIME"
+              .formatted(style.databaseTerm(), command, style.option())
+          : "To recover the newest, run: %s %s %s --before %s"
+              .formatted(
+                  command,
+                  style.option(),
+                  quoteIfNeeded(newest.first().database()),
+                  quoteIfNeeded(newest.first().transaction()));
+    }
     if (newest == null) {
       return "To recover a table as of a time, run: %s --database DATABASE --table TABLE --until TIME"
           .formatted(command);

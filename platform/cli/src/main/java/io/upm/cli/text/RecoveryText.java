@@ -4,6 +4,7 @@ import io.upm.api.Recovery;
 import io.upm.api.RecoveryStatus;
 import io.upm.cli.support.Printable;
 import io.upm.cli.text.Table.Column;
+import io.upm.operations.backup.RecoveryStyle;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ public final class RecoveryText {
   private RecoveryText() {}
 
   /** Returns the state of the newest Recoveries, for a user whose terminal was closed. */
-  public static List<String> recoveries(List<Recovery> newestFirst) {
+  public static List<String> recoveries(List<Recovery> newestFirst, RecoveryStyle style) {
     var lines = new ArrayList<String>();
     for (Recovery one : newestFirst.stream().limit(LISTED_RECOVERIES).toList()) {
       lines.add("");
@@ -30,7 +31,7 @@ public final class RecoveryText {
                   .formatted(
                       one.getMetadata().getName(),
                       one.getMetadata().getCreationTimestamp(),
-                      one.getSpec().subject())));
+                      one.getSpec().subject(style.databaseTerm()))));
       (one.getStatus() == null ? List.of(NOT_STARTED) : summary(one.getStatus()))
           .forEach(line -> lines.add("  " + line));
     }

@@ -7,8 +7,10 @@ import io.upm.spi.action.RecoveryActions;
 import io.upm.spi.capability.Accident;
 import io.upm.spi.capability.ExportedDump;
 import io.upm.spi.capability.RecoveredData;
+import io.upm.spi.capability.TableName;
 import io.upm.testkit.engine.TestUnit;
 import io.upm.testkit.engine.TestWaits;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -38,15 +40,27 @@ final class RecoveryContract {
     List<Integer> live = bench.write(primary);
     bench.flushLogs(primary);
 
+    boolean isDirect = primary.findAction(RecoveryActions.DOWNLOAD).isPresent();
     var request =
         new HashMap<String, Object>(
             Map.of(
-                "unitSet", primary.instance().identity().set(),
-                "id", "c0ffee",
-                "database", workload.database(),
-                "table", workload.table().toString()));
+                "unitSet",
+                primary.instance().identity().set(),
+                "id",
+                "c0ffee",
+                "database",
+                workload.database()));
+    if (!isDirect) {
+      request.put("table", workload.table().toString());
+    }
     step(bench, primary, RecoveryActions.CHECK, request);
-    ExportedDump dump = export(bench, backup, findAccident(bench, primary), request);
+    Accident accident =
+        findAccident(
+            bench, primary, isDirect ? Accident.Kind.DROP_DATABASE : Accident.Kind.DROP_TABLE);
+    ExportedDump dump =
+        isDirect
+            ? download(bench, primary, accident, request)
+            : export(bench, backup, accident, request);
     request.putAll(
         Map.of("source", dump.location(), "digest", dump.digest(), "diskBytes", dump.diskBytes()));
 
@@ -65,14 +79,17 @@ final class RecoveryContract {
 
     step(bench, primary, RecoveryActions.DISCARD, request);
     step(bench, primary, RecoveryActions.DISCARD, request);
-    assertThat(bench.bucket().files(dump.location())).as("the discarded dump").isEmpty();
+    if (isDirect) {
+      assertThat(Path.of(dump.location())).as("the discarded download").doesNotExist();
+    } else {
+      assertThat(bench.bucket().files(dump.location())).as("the discarded dump").isEmpty();
+    }
     bench.assertRecords("After the recovery, the live table", primary, live);
     assertRecovered(primary, loaded, lost);
   }
 
-  private Accident findAccident(ContractBench bench, TestUnit primary) {
-    Predicate<Accident> isDrop =
-        one -> one.kind() == Accident.Kind.DROP_TABLE && one.table().equals(workload.table());
+  private Accident findAccident(ContractBench bench, TestUnit primary, Accident.Kind kind) {
+    Predicate<Accident> isDrop = one -> one.kind() == kind && one.table().equals(workload.table());
     // The archiver may scan a log after it has uploaded it.
     List<Accident> listed =
         TestWaits.untilValue(
@@ -87,6 +104,14 @@ final class RecoveryContract {
     return listed.stream().filter(isDrop).findFirst().orElseThrow();
   }
 
+  private static ExportedDump download(
+      ContractBench bench, TestUnit unit, Accident accident, Map<String, Object> request) {
+    var parameters = new HashMap<>(request);
+    parameters.putAll(
+        Map.of("until", accident.target(), "units", List.of(unit.instance().identity().unit())));
+    return dumpOf(step(bench, unit, RecoveryActions.DOWNLOAD, parameters));
+  }
+
   private static ExportedDump export(
       ContractBench bench, String backup, Accident accident, Map<String, Object> request)
       throws Exception {
@@ -95,17 +120,25 @@ final class RecoveryContract {
     bench.restore(temporary, backup, Map.of(LogArchiveContract.UNTIL, accident.target()));
     Map<String, String> values = step(bench, temporary, RecoveryActions.EXPORT, request);
     temporary.stop();
+    return dumpOf(values);
+  }
+
+  private static ExportedDump dumpOf(Map<String, String> values) {
     return RecoveryCodec.decodeDump(values)
         .orElseThrow(() -> new AssertionError("The export reports no dump: " + values));
   }
 
   private void assertRecovered(TestUnit primary, RecoveredData data, List<Integer> expected)
       throws Exception {
-    assertThat(data.tables()).as("the recovered tables").hasSize(1);
+    boolean hasTables = !workload.table().equals(TableName.NONE);
+    assertThat(data.tables()).as("the recovered tables").hasSize(hasTables ? 1 : 0);
     ContractBench.assertRecords(
         "The recovered table",
         expected,
-        workload.read(primary, data.database(), data.tables().getFirst().name()));
+        workload.read(
+            primary,
+            data.database(),
+            hasTables ? data.tables().getFirst().name() : TableName.NONE));
     assertThat(data.rows()).as("the reported number of rows").isEqualTo(expected.size());
   }
 

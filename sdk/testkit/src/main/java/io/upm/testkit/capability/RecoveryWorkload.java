@@ -9,7 +9,10 @@ public interface RecoveryWorkload extends Workload {
   /** Returns the name of the database with the records. */
   String database();
 
-  /** Returns the name of the table with the records. */
+  /**
+   * Returns the name of the table with the records. For an engine that restores directly it is
+   * {@link TableName#NONE}, and the other methods mean the whole database.
+   */
   TableName table();
 
   /** Drops that table, and creates it again without records. */

@@ -20,6 +20,7 @@ import io.upm.hub.fleet.ShellCommand;
 import io.upm.operations.backup.AccidentChooser;
 import io.upm.operations.backup.RecoveryChoice;
 import io.upm.operations.backup.RecoveryScope;
+import io.upm.operations.backup.RecoveryStyle;
 import io.upm.operations.catalog.StoredSet;
 import io.upm.operations.planner.RecoveryPlanner;
 import io.upm.spi.capability.Accident;
@@ -63,7 +64,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
       String database, int tableCount, long rows, List<RecoveryStatus.TableStatus> tables) {}
 
   private record RecoveryList(
-      List<RecoveryItem> items, boolean supported, @Nullable String obstacle) {}
+      List<RecoveryItem> items, boolean supported, boolean direct, @Nullable String obstacle) {}
 
   public void addTo(ClusterRoutes routes) {
     routes.get(RECOVERIES, this::list);
@@ -81,7 +82,14 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
                 .sorted(Comparator.comparing(RecoveryItem::created).reversed())
                 .toList(),
             AccidentRoutes.isSupported(set),
+            styleOf(set).isDirect(),
             AccidentRoutes.obstacle(set).orElse(null)));
+  }
+
+  private static RecoveryStyle styleOf(RequestedSet set) {
+    return AccidentRoutes.isSupported(set)
+        ? RecoveryStyle.of(set.requireEngine())
+        : RecoveryStyle.TABLES;
   }
 
   private static List<Recovery> read(RequestedSet set) {
@@ -244,7 +252,7 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
             "%s the recovery of %s in %s."
                 .formatted(
                     recovery.ended() ? "Delete the record of" : "Cancel",
-                    recovery.getSpec().subject(),
+                    recovery.getSpec().subject(styleOf(set).databaseTerm()),
                     set.name()),
             ShellCommand.kubectl("delete", HasMetadata.getFullResourceName(Recovery.class), name)
                 .in(set.project()));

@@ -182,7 +182,9 @@ final class MysqlRecoveryCalls {
                     null,
                     dump.location(),
                     dump.digest(),
-                    dump.diskBytes()),
+                    dump.diskBytes(),
+                    /* until= */ null,
+                    /* units= */ null),
                 context)
             .values();
     RecoveryCodec.decodeRefusal(values)

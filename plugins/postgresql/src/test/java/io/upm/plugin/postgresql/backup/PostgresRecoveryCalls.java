@@ -104,7 +104,9 @@ final class PostgresRecoveryCalls {
             null,
             dump.location(),
             dump.digest(),
-            dump.diskBytes());
+            dump.diskBytes(),
+            /* until= */ null,
+            /* units= */ null);
     return unit.run(action, parameters, bench.context(unit)).values();
   }
 }
