@@ -18,6 +18,19 @@
     <dependency><groupId>io.upm</groupId><artifactId>upm-spi</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.upm</groupId><artifactId>upm-plugin-kit</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <!-- Only for the generated classes of Kafka's stored records. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
 
     <dependency><groupId>io.upm</groupId><artifactId>upm-testkit</artifactId><scope>test</scope></dependency>
@@ -75,7 +88,7 @@
               <outputFile>${project.build.directory}/kafka-clients-protocol.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
-                <includes><include>org.apache.kafka:kafka-clients</include></includes>
+                <includes><include>org.apache.kafka:*</include></includes>
                 <excludes><exclude>io.upm:*</exclude></excludes>
               </artifactSet>
               <relocations>
@@ -95,6 +108,21 @@
                     <exclude>**/*JsonConverter*</exclude>
                     <exclude>common/message/**</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-metadata</artifact>
+                  <includes><include>org/apache/kafka/common/metadata/**</include></includes>
+                  <excludes><exclude>**/*Json*</exclude></excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-group-coordinator</artifact>
+                  <includes><include>**/generated/OffsetCommit*</include></includes>
+                  <excludes><exclude>**/*Json*</exclude></excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.kafka:kafka-transaction-coordinator</artifact>
+                  <includes><include>**/generated/TransactionLogValue*</include></includes>
+                  <excludes><exclude>**/*Json*</exclude></excludes>
                 </filter>
               </filters>
             </configuration>

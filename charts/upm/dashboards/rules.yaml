@@ -459,6 +459,22 @@
         runbook: "docs/kafka/changes.md#scaling"
         summary: "{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its file descriptors"
         description: "Add brokers, or increase the topics' segment size."
+    - alert: UpmKafkaArchivingFails
+      expr: 'kafka_archive_lag_seconds > 300'
+      for: 1m
+      labels: {severity: critical}
+      annotations:
+        runbook: "docs/kafka/backup.md#gaps"
+        summary: "The archive of {{ $labels.pod }} is {{ $value | humanizeDuration }} behind"
+        description: "Records that retention or compaction removes meanwhile can't be restored. upm status shows the cause."
+    - alert: UpmKafkaArchiveHasAGap
+      expr: 'kafka_archive_restorable == 0'
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        runbook: "docs/kafka/backup.md#gaps"
+        summary: "The archive of {{ $labels.pod }}'s cluster has a gap since its last backup"
+        description: "Take a backup with upm backup. upm status shows the times that can't be restored."
 - name: upm-postgresql
   rules:
     - alert: UpmPostgresqlTransactionIdsRunOut

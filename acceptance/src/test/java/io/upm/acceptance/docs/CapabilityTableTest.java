@@ -68,7 +68,7 @@ class CapabilityTableTest {
     return switch (kind) {
       case BACKUPS -> "[backups](operate/backup.md)";
       case LOG_ARCHIVE -> "[point-in-time recovery](operate/restore.md)";
-      case RECOVERY -> "[recovery of tables](operate/recover.md)";
+      case RECOVERY -> "[recovery of tables or topics](operate/recover.md)";
       case IMPORT -> "[import](operate/import.md)";
       case STANDBY -> "[standby in another cluster](operate/standby.md)";
       case ACTIVITY -> "[activity](operate/activity.md)";

@@ -81,7 +81,7 @@ class KafkaScenariosIT extends NodeScenarios {
 
   @Override
   public Applicability<String> backupAction() {
-    return Applicability.notApplicable("UPM has no backup for Kafka.");
+    return Applicability.of("backup");
   }
 
   @Override

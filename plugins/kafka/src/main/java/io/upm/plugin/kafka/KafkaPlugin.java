@@ -2,6 +2,13 @@ package io.upm.plugin.kafka;
 
 import io.upm.plugin.kafka.action.PlaceNode;
 import io.upm.plugin.kafka.action.RestoreVoter;
+import io.upm.plugin.kafka.archive.ArchivingBroker;
+import io.upm.plugin.kafka.archive.FlushArchive;
+import io.upm.plugin.kafka.archive.KafkaArchiver;
+import io.upm.plugin.kafka.backup.BackupAssistant;
+import io.upm.plugin.kafka.backup.CheckPartitions;
+import io.upm.plugin.kafka.backup.DiscardKafkaBackup;
+import io.upm.plugin.kafka.backup.KafkaBackup;
 import io.upm.plugin.kafka.cluster.KafkaCluster;
 import io.upm.plugin.kafka.config.KafkaRevisedDefaults;
 import io.upm.plugin.kafka.config.KafkaSettings;
@@ -13,9 +20,19 @@ import io.upm.plugin.kafka.provision.ApplyTopic;
 import io.upm.plugin.kafka.provision.DropKafkaUser;
 import io.upm.plugin.kafka.provision.DropTopic;
 import io.upm.plugin.kafka.provision.OwnerAcls;
+import io.upm.plugin.kafka.restore.ImportFollower;
+import io.upm.plugin.kafka.restore.KafkaRestore;
+import io.upm.plugin.kafka.restore.ResumeRetention;
+import io.upm.plugin.kafka.restore.TopicRecovery;
+import io.upm.plugin.kit.ownership.GuardedDiscard;
+import io.upm.plugin.kit.ownership.TakeOverFolder;
 import io.upm.spi.EnginePlugin;
 import io.upm.spi.RuntimeContext;
 import io.upm.spi.action.AgentAction;
+import io.upm.spi.action.BackupProfile;
+import io.upm.spi.capability.ActivityCapability;
+import io.upm.spi.capability.BackupCapability;
+import io.upm.spi.capability.Capability;
 import io.upm.spi.config.ConfigRenderer;
 import io.upm.spi.config.ParameterCatalog;
 import io.upm.spi.engine.ConnectionProfile;
@@ -31,6 +48,7 @@ import io.upm.spi.engine.SetDefaults;
 import io.upm.spi.instance.AgentContext;
 import io.upm.spi.instance.ClientShell;
 import io.upm.spi.instance.EngineLifecycle;
+import io.upm.spi.instance.Instance;
 import io.upm.spi.instance.ShellRequest;
 import io.upm.spi.topology.TopologyManager;
 import java.util.List;
@@ -39,6 +57,8 @@ import java.util.Optional;
 
 /** The plugin for Kafka 3.9 and 4. */
 public final class KafkaPlugin implements EnginePlugin {
+  private volatile Optional<KafkaArchiver> archiver = Optional.empty();
+
   @Override
   public EngineDescriptor descriptor() {
     return KafkaEngine.DESCRIPTOR;
@@ -121,7 +141,41 @@ public final class KafkaPlugin implements EnginePlugin {
 
   @Override
   public EngineLifecycle lifecycle(AgentContext context) {
-    return new KafkaLifecycle(context);
+    var created = new KafkaArchiver(context);
+    archiver = Optional.of(created);
+    return new KafkaLifecycle(
+        context,
+        List.of(
+            new ImportFollower(context), created, new BackupAssistant(context, created::signals)));
+  }
+
+  @Override
+  public List<Capability> capabilities(AgentContext context) {
+    return List.of(
+        new BackupCapability(
+            List.of(new KafkaBackup(context.clock())),
+            new KafkaRestore(context.clock(), instance -> initialize(instance, context)),
+            new GuardedDiscard(new DiscardKafkaBackup()),
+            List.of(
+                new CheckPartitions(),
+                new ResumeRetention(),
+                new TakeOverFolder(() -> archiver.orElseThrow()))),
+        ActivityCapability.readOnly(),
+        new FlushArchive(context),
+        new TopicRecovery(context));
+  }
+
+  private static void initialize(Instance instance, AgentContext context) {
+    try (var lifecycle = new KafkaLifecycle(context, List.of())) {
+      lifecycle.initialize(instance);
+    }
+  }
+
+  @Override
+  public Optional<BackupProfile> backupProfile(String mode) {
+    return Optional.of(
+            new BackupProfile(KafkaBackup.NAME, /* logAction= */ "", ArchivingBroker.VARIABLES))
+        .filter(_ -> !mode.equals(KafkaEngine.CONTROLLERS));
   }
 
   @Override

@@ -14,10 +14,9 @@ final class KafkaSelfTestStatements {
       echo "leader=${description##*Leader: }"
       """;
 
-  /** Without {@code --timeout 0}, each record lingers for a second. */
   private static final String WRITE =
       """
-      kafka-console-producer --topic selftest --request-required-acks -1 --timeout 0 <<END
+      kafka-console-producer --topic selftest --request-required-acks -1 <<END
       {rows}
       END
       """;
@@ -29,10 +28,14 @@ final class KafkaSelfTestStatements {
       kafka-console-consumer --topic selftest --partition 0 --offset earliest --max-messages "${end##*:}"
       """;
 
+  /** BusyBox has only whole seconds, and the time must follow the last record. */
+  private static final String CLOCK = "sleep 1; date +%s";
+
   private KafkaSelfTestStatements() {}
 
   static SelfTestProfile profile() {
     return SelfTestProfile.of(SETUP, SelfTestProfile.Write.of(WRITE, "{row}"), READ)
-        .withLeader(LEADER);
+        .withLeader(LEADER)
+        .withClock(CLOCK);
   }
 }

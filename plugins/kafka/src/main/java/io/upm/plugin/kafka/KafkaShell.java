@@ -133,6 +133,8 @@ final class KafkaShell {
     var text =
         new StringBuilder(
             property("security.protocol", (sasl ? "SASL_" : "") + (tls ? "SSL" : "PLAINTEXT")));
+    // The console producer would otherwise let each of its synchronous writes linger for a second.
+    text.append(property("linger.ms", "0"));
     if (sasl) {
       text.append(property("sasl.mechanism", "SCRAM-SHA-512"));
       text.append(

@@ -1,10 +1,14 @@
 package io.upm.plugin.kafka.client;
 
+import io.upm.plugin.kafka.config.PausedRetention;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -64,6 +68,18 @@ public final class DynamicConfigs {
       found.put(result.resourceName(), values);
     }
     return found;
+  }
+
+  /** Returns the {@code retention.ms} of those topics whose retention is paused. */
+  public static SortedMap<String, String> readPausedRetention(
+      KafkaConnection wire, Collection<String> topics) {
+    var paused = new TreeMap<String, String>();
+    read(wire, topics, List.of(PausedRetention.SETTING))
+        .forEach((topic, values) ->
+            Optional.ofNullable(values.get(PausedRetention.SETTING))
+                .filter(value -> !value.inherited() && PausedRetention.isPaused(value.text()))
+                .ifPresent(value -> paused.put(topic, value.text())));
+    return paused;
   }
 
   /** Alters the settings atomically. An empty value deletes a setting. */

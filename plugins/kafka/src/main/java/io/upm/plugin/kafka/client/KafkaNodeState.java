@@ -33,12 +33,21 @@ public record KafkaNodeState(
     var finalized = versions.finalizedFeatures().find(METADATA_VERSION);
     return new KafkaNodeState(
         clusterId.clusterId(),
-        clusterId.brokers().stream()
-            .map(DescribeClusterBroker::brokerId)
-            .collect(Collectors.toSet()),
+        idsOf(clusterId),
         versions.supportedFeatures().find(METADATA_VERSION).maxVersion(),
         finalized == null ? 0 : finalized.maxVersionLevel(),
         quorum(wire));
+  }
+
+  /** Returns the ids of the brokers that aren't fenced. */
+  public static Set<Integer> liveBrokers(KafkaConnection wire) {
+    return idsOf(wire.send(new DescribeClusterRequestData()));
+  }
+
+  private static Set<Integer> idsOf(DescribeClusterResponseData cluster) {
+    return cluster.brokers().stream()
+        .map(DescribeClusterBroker::brokerId)
+        .collect(Collectors.toSet());
   }
 
   static ApiVersionsResponseData versions(KafkaConnection wire) {

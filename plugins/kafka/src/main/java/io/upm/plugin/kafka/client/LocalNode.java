@@ -58,12 +58,17 @@ public record LocalNode(Instance instance, Accounts accounts) {
 
   /** Connects to the local broker. */
   public KafkaConnection connect() {
+    return connect(DEFAULT_TIMEOUT);
+  }
+
+  /** Connects to the local broker, for requests that may take this long together. */
+  public KafkaConnection connect(Duration timeout) {
     if (!isRunningBroker()) {
       throw KafkaEngine.isBroker(instance)
           ? PluginException.retryable("its broker is still starting", null)
           : PluginException.user("these units are controllers: use the UnitSet of their brokers");
     }
-    return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), DEFAULT_TIMEOUT);
+    return connect(instance.identity().host(), KafkaEngine.REPLICATION.number(), timeout);
   }
 
   /** Connects to any node of the cluster. */

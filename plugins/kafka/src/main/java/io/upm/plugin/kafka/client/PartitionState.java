@@ -91,15 +91,18 @@ public record PartitionState(
     return found.stream().map(one -> one.withReassignment(moves.get(one.name()))).toList();
   }
 
-  /**
-   * Waits until the broker has applied all metadata that is committed now. It reports its applied
-   * offset as the finalized features epoch.
-   */
+  /** Waits until the broker has applied all metadata that is committed now. */
   public static void awaitMetadata(KafkaConnection wire) {
     long committed = QuorumState.read(wire).committed();
-    while (KafkaNodeState.versions(wire).finalizedFeaturesEpoch() < committed - 1) {
+    while (appliedMetadata(wire) < committed) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
     }
+  }
+
+  /** Returns the offset after the last metadata record that the broker has applied. */
+  public static long appliedMetadata(KafkaConnection wire) {
+    // It reports that record's offset as the finalized features epoch.
+    return KafkaNodeState.versions(wire).finalizedFeaturesEpoch() + 1;
   }
 
   private static Map<String, OngoingPartitionReassignment> moves(KafkaConnection wire) {

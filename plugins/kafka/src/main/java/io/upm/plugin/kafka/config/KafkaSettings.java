@@ -56,7 +56,8 @@ public final class KafkaSettings implements ConfigRenderer {
           REQUIRE_TLS,
           NODE_TLS,
           SuperuserLimits.OUTSIDE,
-          SuperuserLimits.NETWORKS);
+          SuperuserLimits.NETWORKS,
+          ExcludedTopics.PARAMETER);
 
   private static final List<List<String>> SYNONYMS =
       List.of(
@@ -163,6 +164,7 @@ public final class KafkaSettings implements ConfigRenderer {
   public List<Problem> check(ConfigInput input) {
     Instance instance = input.instance();
     String admin = instance.user(KafkaEngine.ADMIN);
+    String excluded = input.parameters().getOrDefault(ExcludedTopics.PARAMETER, "");
     return new ConfigCheck(input, KafkaEngine.DESCRIPTOR.minimum())
         .parameters(PARAMETERS, UnlistedBrokerSettings::check)
         .then(() -> checkSynonyms(listed(input)))
@@ -173,6 +175,11 @@ public final class KafkaSettings implements ConfigRenderer {
             "spec.parameters.log_cleanup_policy",
             "",
             "compact, delete or both")
+        .require(
+            new ExcludedTopics(excluded).isValid(),
+            "spec.parameters." + ExcludedTopics.PARAMETER,
+            excluded,
+            "names of topics separated by commas, in which * stands for any text, such as logs-*,scratch")
         .problems();
   }
 

@@ -7,6 +7,7 @@ import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.NodeLogin;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.client.Transport;
+import io.upm.plugin.kafka.config.PausedRetention;
 import io.upm.spi.PluginException;
 import io.upm.spi.engine.Port;
 import io.upm.spi.instance.Instance;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Checks a running broker for problems that it wouldn't report itself: unsafe durability settings,
- * and a changed administrator password.
+ * paused retention, and a changed administrator password.
  */
 record BrokerAudit(LocalNode node) {
   private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(5);
@@ -39,6 +40,10 @@ record BrokerAudit(LocalNode node) {
       findings.putAll(
           TopicDurability.warnings(
               led, DynamicConfigs.read(wire, topics, TopicDurability.SETTINGS)));
+      List<String> paused = List.copyOf(DynamicConfigs.readPausedRetention(wire, topics).keySet());
+      if (!paused.isEmpty()) {
+        findings.put("retention", PausedRetention.advice(paused, node.instance().identity()));
+      }
     }
     refusedAdministrator().ifPresent(message -> findings.put("administrator", message));
     return findings;

@@ -72,13 +72,16 @@ public final class KafkaLifecycle implements EngineLifecycle {
   private final PeriodicAdvice audit;
   private final ConsumerAudit consumers;
   private final AgentContext context;
+  private final List<BrokerTask> background;
   private final CertificateRenewal renewal;
 
   /** The listeners between nodes read the key store themselves, also before the node is ready. */
   private final CertificateRenewal nodeRenewal;
 
-  public KafkaLifecycle(AgentContext context) {
+  /** Takes the work that runs beside a broker, and closes it with itself. */
+  public KafkaLifecycle(AgentContext context, List<BrokerTask> background) {
     this.context = context;
+    this.background = background;
     this.audit = new PeriodicAdvice(context.clock());
     this.consumers = new ConsumerAudit(context.clock());
     this.renewal = new CertificateRenewal(context.clock(), Duration.ofSeconds(20), this::renew);
@@ -180,6 +183,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     }
     Optional<KafkaVolumeState> volumeState = volumes.state();
     volumeState.ifPresent(volumes::addVolumes);
+    background.forEach(work -> work.beforeStart(instance));
     return starter(instance)
         .server(
             volumeState
@@ -203,10 +207,14 @@ public final class KafkaLifecycle implements EngineLifecycle {
   @Override
   public Health probe(Instance instance) {
     Health health = new NodeEncryption(instance).addTo(probeWithoutAudit(instance));
-    return KafkaEngine.isBroker(instance)
-        ? consumers.addTo(
-            audit.addTo(health, () -> new BrokerAudit(node(instance)).run()), node(instance))
-        : health;
+    if (!KafkaEngine.isBroker(instance)) {
+      return health;
+    }
+    for (BrokerTask work : background) {
+      health = work.addTo(health, instance);
+    }
+    return consumers.addTo(
+        audit.addTo(health, () -> new BrokerAudit(node(instance)).run()), node(instance));
   }
 
   private Health probeWithoutAudit(Instance instance) {
@@ -363,7 +371,13 @@ public final class KafkaLifecycle implements EngineLifecycle {
 
   @Override
   public Optional<EngineMetrics> metrics() {
-    return Optional.of(new KafkaMetrics(context.accounts(), consumers));
+    return Optional.of(new KafkaMetrics(context.accounts(), consumers, this::backgroundFigures));
+  }
+
+  private Map<String, String> backgroundFigures() {
+    var figures = new HashMap<String, String>();
+    background.forEach(work -> figures.putAll(work.figures()));
+    return figures;
   }
 
   @Override
@@ -371,6 +385,7 @@ public final class KafkaLifecycle implements EngineLifecycle {
     readiness.close();
     audit.close();
     consumers.close();
+    background.forEach(BrokerTask::close);
   }
 
   private LocalNode node(Instance instance) {

@@ -1,24 +1,20 @@
 package io.upm.plugin.kafka.engine;
 
+import io.upm.plugin.kafka.log.BatchCursor;
+import io.upm.plugin.kafka.log.LocalLog;
+import io.upm.plugin.kafka.log.MetadataTail;
+import io.upm.plugin.kafka.log.Segment;
 import io.upm.plugin.kit.topology.NamesFact;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.apache.kafka.common.message.VotersRecord;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.ControlRecordUtils;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.Records;
 
 /**
  * The end of a node's metadata log, and the voters according to it. Kafka reports these only while
@@ -30,17 +26,6 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
   /** The health fact of a node whose log has stopped growing, as it does without a quorum. */
   public static final String FACT = "stalledMetadata";
 
-  static final String PARTITION = "__cluster_metadata-0";
-
-  private static final int LENGTH_AT = 8;
-  private static final int EPOCH_AT = 12;
-  private static final int FORMAT_AT = 16;
-  private static final int FORMAT = 2;
-  private static final int CHECKSUM_AT = 17;
-  private static final int ATTRIBUTES_AT = 21;
-  private static final int LAST_OFFSET_DELTA_AT = 23;
-  private static final int CONTROL_FLAG = 0x20;
-  private static final int HEADER = DefaultRecordBatch.RECORD_BATCH_OVERHEAD;
   private static final int LARGEST_CONTROL_BATCH = 1 << 20;
 
   public static MetadataLog parse(String text) {
@@ -66,9 +51,12 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
 
   /** Reads the newest snapshot and all segments of a {@code metadata.log.dir}. */
   static MetadataLog read(Path directory) throws IOException {
-    Path partition = directory.resolve(PARTITION);
+    Path partition = directory.resolve(MetadataTail.PARTITION);
     var log = new MetadataLog(0, 0, Map.of());
-    List<Path> snapshots = files(partition, "\\d+-\\d+\\.checkpoint");
+    if (Files.notExists(partition)) {
+      return log;
+    }
+    List<Path> snapshots = MetadataTail.snapshots(partition);
     if (!snapshots.isEmpty()) {
       String[] name = String.valueOf(snapshots.getLast().getFileName()).split("[-.]", -1);
       log =
@@ -77,22 +65,10 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
               Long.parseLong(name[0]),
               log.continuedBy(snapshots.getLast()).voters());
     }
-    for (Path segment : files(partition, "\\d+\\.log")) {
-      log = log.continuedBy(segment);
+    for (Segment segment : new LocalLog(partition).segmentsFrom(0)) {
+      log = log.continuedBy(segment.file());
     }
     return log;
-  }
-
-  private static List<Path> files(Path directory, String pattern) throws IOException {
-    if (Files.notExists(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> String.valueOf(file.getFileName()).matches(pattern))
-          .sorted()
-          .toList();
-    }
   }
 
   /**
@@ -101,43 +77,25 @@ public record MetadataLog(int epoch, long endOffset, Map<Integer, String> voters
    */
   private MetadataLog continuedBy(Path file) throws IOException {
     MetadataLog log = this;
-    long left = Files.size(file);
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      var header = ByteBuffer.allocate(HEADER);
-      while (in.readNBytes(header.array(), 0, HEADER) == HEADER) {
-        int size = Records.LOG_OVERHEAD + header.getInt(LENGTH_AT);
-        if (size < HEADER || size > left) {
-          break;
-        }
-        left -= size;
+    try (BatchCursor batches = BatchCursor.open(file)) {
+      while (batches.next()) {
         Map<Integer, String> latest = log.voters();
-        if ((header.getShort(ATTRIBUTES_AT) & CONTROL_FLAG) != 0 && size < LARGEST_CONTROL_BATCH) {
-          var batch =
-              ByteBuffer.allocate(size).put(header.array()).put(in.readNBytes(size - HEADER));
-          if (!isIntact(batch)) {
+        if (batches.isControl() && batches.size() < LARGEST_CONTROL_BATCH) {
+          if (!batches.isIntact()) {
             break;
           }
-          latest = voters(batch, latest);
-        } else {
-          in.skipNBytes(size - HEADER);
+          latest = voters(batches, latest);
         }
-        long end = header.getLong(0) + header.getInt(LAST_OFFSET_DELTA_AT) + 1;
-        log = new MetadataLog(header.getInt(EPOCH_AT), end, latest);
+        log = new MetadataLog(batches.leaderEpoch(), batches.nextOffset(), latest);
       }
     }
     return log;
   }
 
-  /** The checksum covers all that follows it. */
-  private static boolean isIntact(ByteBuffer batch) {
-    var checksum = new CRC32C();
-    checksum.update(batch.array(), ATTRIBUTES_AT, batch.position() - ATTRIBUTES_AT);
-    return batch.get(FORMAT_AT) == FORMAT && batch.getInt(CHECKSUM_AT) == (int) checksum.getValue();
-  }
-
-  private static Map<Integer, String> voters(ByteBuffer batch, Map<Integer, String> before) {
+  private static Map<Integer, String> voters(BatchCursor batch, Map<Integer, String> before)
+      throws IOException {
     Map<Integer, String> voters = before;
-    for (var control : MemoryRecords.readableRecords(batch.flip()).records()) {
+    for (var control : batch.records()) {
       if (ControlRecordType.parse(control.key()) == ControlRecordType.KRAFT_VOTERS) {
         voters =
             ControlRecordUtils.deserializeVotersRecord(control.value()).voters().stream()

@@ -2,6 +2,7 @@ package io.upm.plugin.kafka.engine;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.config.PropertiesFile;
+import io.upm.plugin.kafka.log.MetadataTail;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.OwnerOnly;
@@ -27,16 +28,18 @@ public record NodeVolumes(Instance instance) {
   private static final String META = "meta.properties";
   private static final String DISKS = "disks";
 
-  Path home() {
+  /** The folder of Kafka's and UPM's files on the data volume. */
+  public Path home() {
     return instance.layout().data().resolve("kafka");
   }
 
-  Path metadata() {
+  /** The {@code metadata.log.dir}. */
+  public Path metadata() {
     return home().resolve("metadata");
   }
 
   /** The log directories, by volume name. */
-  SortedMap<String, Path> logDirs() {
+  public SortedMap<String, Path> logDirs() {
     var logs = new TreeMap<>(Map.of("data", home().resolve("logs")));
     instance
         .layout()
@@ -65,6 +68,11 @@ public record NodeVolumes(Instance instance) {
                 stored.getOrDefault("place", ""),
                 directory,
                 lost || directory.isEmpty() || usedVolumes(stored).isEmpty()));
+  }
+
+  /** The id of its cluster; empty before it has joined one. */
+  public String clusterId() {
+    return stored().getOrDefault("cluster", "");
   }
 
   /** The names of the volumes that had partitions and are now empty. */
@@ -201,9 +209,13 @@ public record NodeVolumes(Instance instance) {
     if (volumeState.token().equals(cluster) && volumeState.directoryId().isEmpty()) {
       start.formatAsFirstVoter(cluster);
     }
+    if (volumeState.token().equals(cluster)) {
+      new BootstrapRecords(instance).addToNewCluster();
+    }
     format(metadata(), cluster);
     logDirs().values().forEach(log -> format(log, cluster));
     storePlacement(cluster, place);
+    new BootstrapRecords(instance).delete();
   }
 
   /**
@@ -222,7 +234,7 @@ public record NodeVolumes(Instance instance) {
 
   /** Writes the state of a controller that has neither voted nor seen a leader in that epoch. */
   private void writeQuorumState(int epoch) {
-    Path partition = metadata().resolve(MetadataLog.PARTITION);
+    Path partition = metadata().resolve(MetadataTail.PARTITION);
     String state =
         """
         {"clusterId":"","leaderId":-1,"leaderEpoch":%s,"votedId":-1,"appliedOffset":0,"currentVoters":[],"data_version":0}\

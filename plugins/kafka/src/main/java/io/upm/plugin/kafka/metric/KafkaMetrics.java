@@ -11,9 +11,13 @@ import io.upm.spi.metric.MetricFamily;
 import io.upm.spi.metric.MetricSample;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Collects the MBeans that {@code metrics.table} lists, and the consumer group lag. */
-public record KafkaMetrics(Accounts accounts, ConsumerAudit consumers) implements EngineMetrics {
+public record KafkaMetrics(
+    Accounts accounts, ConsumerAudit consumers, Supplier<Map<String, String>> archive)
+    implements EngineMetrics {
   private static final MetricTable TABLE = MetricTable.read(KafkaMetrics.class);
 
   /** Only the largest lags are reported, because clients can create any number of groups. */
@@ -28,6 +32,7 @@ public record KafkaMetrics(Accounts accounts, ConsumerAudit consumers) implement
   public List<MetricSample> collect(Instance instance, Duration limit) {
     var node = new LocalNode(instance, accounts);
     List<MetricSample> samples = TABLE.samples("beans", node.beans(TABLE.names("beans")));
+    samples.addAll(TABLE.samples("archive", archive.get()));
     PemStore.ends(instance)
         .ifPresent(end ->
             samples.add(

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.provision;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.client.Acls;
 import io.upm.plugin.kafka.client.DynamicConfigs;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaNodeState;
@@ -8,6 +9,7 @@ import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
 import io.upm.plugin.kafka.config.KafkaSettings;
+import io.upm.plugin.kafka.config.PausedRetention;
 import io.upm.plugin.kafka.config.UnlistedBrokerSettings;
 import io.upm.plugin.kafka.engine.OutdatedReplicas;
 import io.upm.spi.PluginException;
@@ -101,6 +103,10 @@ public final class ApplyTopic implements AgentAction<ApplyTopic.DeclaredTopic> {
         var acls = new Acls(wire);
         acls.delete(OwnerAcls.creationDenials(topic.name(), acls.read(AclPermissionType.ALLOW)));
         return result("was created", topic.name(), topic.replicationFactor(), context.instance());
+      }
+      if (!DynamicConfigs.readPausedRetention(wire, List.of(parameters.name())).isEmpty()) {
+        settings.computeIfPresent(
+            PausedRetention.SETTING, (_, value) -> PausedRetention.pause(value));
       }
       // Apply the settings first, so that an invalid count doesn't block a longer retention.
       DynamicConfigs.alter(wire.admin(), parameters.name(), settings);

@@ -1,6 +1,7 @@
 package io.upm.plugin.kafka.provision;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.upm.plugin.kafka.client.Acls;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.plugin.kafka.client.LocalNode;

@@ -1,5 +1,6 @@
 package io.upm.plugin.kafka.provision;
 
+import io.upm.plugin.kafka.client.Acls;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.KafkaResults;
 import io.upm.spi.PluginException;

@@ -1,5 +1,6 @@
 package io.upm.plugin.kafka.provision;
 
+import io.upm.plugin.kafka.client.Acls;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

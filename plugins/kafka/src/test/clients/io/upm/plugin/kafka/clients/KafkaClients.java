@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
@@ -48,8 +49,13 @@ public record KafkaClients(
     return new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
   }
 
-  /** Returns all records that the topic has now. */
+  /** Returns the values of all records that the topic has now. */
   public List<String> read(String topic) {
+    return readRecords(topic).stream().map(ConsumerRecord::value).toList();
+  }
+
+  /** Likewise, with their offsets, keys, headers and timestamps. */
+  public List<ConsumerRecord<String, String>> readRecords(String topic) {
     try (KafkaConsumer<String, String> consumer = consumer()) {
       List<TopicPartition> partitions =
           consumer.partitionsFor(topic).stream()
@@ -58,7 +64,7 @@ public record KafkaClients(
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-      var values = new ArrayList<String>();
+      var values = new ArrayList<ConsumerRecord<String, String>>();
       DataSafety.verify(
           "every committed record of topic %s can be read".formatted(topic),
           () ->
@@ -67,9 +73,7 @@ public record KafkaClients(
                   .pollInSameThread()
                   .pollInterval(Duration.ofMillis(1))
                   .until(() -> {
-                    consumer
-                        .poll(Duration.ofMillis(100))
-                        .forEach(record -> values.add(record.value()));
+                    consumer.poll(Duration.ofMillis(100)).forEach(values::add);
                     return ends.entrySet().stream()
                         .allMatch(end -> consumer.position(end.getKey()) >= end.getValue());
                   }));

@@ -59,7 +59,7 @@ class CertificateAdviceTest {
     Path socket = root.resolve("beans.sock");
     Files.deleteIfExists(socket);
     try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-        var lifecycle = new KafkaLifecycle(new IdleAgent(_ -> Optional.empty()))) {
+        var lifecycle = new KafkaLifecycle(new IdleAgent(_ -> Optional.empty()), List.of())) {
       server.bind(UnixDomainSocketAddress.of(socket));
       Thread.startVirtualThread(
           new FutureTask<>(() -> {

@@ -2,6 +2,8 @@ package io.upm.plugin.kafka.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.upm.plugin.kafka.log.MetadataTail;
+import io.upm.plugin.kafka.log.Segment;
 import io.upm.testkit.fuzz.Fuzzer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +23,8 @@ class MetadataLogFuzzTest {
 
   @Test
   void segments() throws IOException {
-    Path segment = Files.createDirectories(folder.resolve(MetadataLog.PARTITION)).resolve("00.log");
+    Path segment =
+        Segment.in(Files.createDirectories(folder.resolve(MetadataTail.PARTITION)), 0).file();
     var voters =
         new VotersRecord()
             .setVoters(

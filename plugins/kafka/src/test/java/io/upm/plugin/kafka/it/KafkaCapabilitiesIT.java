@@ -4,8 +4,10 @@ import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.KafkaPlugin;
 import io.upm.plugin.kafka.clients.KafkaClients;
 import io.upm.spi.capability.Capability.Kind;
+import io.upm.spi.capability.TableName;
 import io.upm.testkit.capability.ActivityWorkload;
 import io.upm.testkit.capability.CapabilityContracts;
+import io.upm.testkit.capability.RecoveryWorkload;
 import io.upm.testkit.capability.Workload;
 import io.upm.testkit.engine.LocalImages;
 import io.upm.testkit.engine.TestUnit;
@@ -46,7 +48,7 @@ class KafkaCapabilitiesIT extends CapabilityContracts {
   }
 
   /** Each record is a message. The activity shows consumer groups in place of sessions. */
-  private static final class TopicWorkload implements ActivityWorkload {
+  private static final class TopicWorkload implements ActivityWorkload, RecoveryWorkload {
     private static final String RECORDS = "records";
     private static final TopicPartition LAGGING = new TopicPartition("lagging", 0);
 
@@ -70,7 +72,37 @@ class KafkaCapabilitiesIT extends CapabilityContracts {
 
     @Override
     public List<Integer> read(TestUnit unit) {
-      return clients(unit).read(RECORDS).stream().map(Integer::valueOf).toList();
+      return read(unit, RECORDS, TableName.NONE);
+    }
+
+    @Override
+    public String database() {
+      return RECORDS;
+    }
+
+    @Override
+    public TableName table() {
+      return TableName.NONE;
+    }
+
+    @Override
+    public void dropAndRecreateTable(TestUnit unit) throws Exception {
+      try (Admin admin = clients(unit).admin()) {
+        admin.deleteTopics(List.of(RECORDS)).all().get();
+        admin.createTopics(List.of(new NewTopic(RECORDS, 1, (short) 1))).all().get();
+      }
+    }
+
+    @Override
+    public List<Integer> read(TestUnit unit, String topic, TableName table) {
+      return clients(unit).read(topic).stream().map(Integer::valueOf).toList();
+    }
+
+    @Override
+    public Set<String> listTables(TestUnit unit) throws Exception {
+      try (Admin admin = clients(unit).admin()) {
+        return admin.listTopics().names().get();
+      }
     }
 
     @Override

@@ -8,10 +8,12 @@ import io.upm.plugin.kafka.KafkaPlugin;
 import io.upm.plugin.kafka.client.KafkaConnection;
 import io.upm.plugin.kafka.client.LocalNode;
 import io.upm.plugin.kafka.client.PartitionState;
+import io.upm.plugin.kafka.restore.KafkaRestore;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.Password;
 import io.upm.spi.PluginException;
+import io.upm.spi.action.ActionContext;
 import io.upm.spi.action.ActionDescriptor;
 import io.upm.spi.action.ActionResult;
 import io.upm.spi.action.AgentAction;
@@ -28,6 +30,8 @@ import io.upm.spi.instance.Layout;
 import io.upm.spi.instance.Peer;
 import io.upm.spi.instance.ProcessRunner;
 import io.upm.spi.instance.ProcessSpec;
+import io.upm.spi.store.ObjectStore;
+import io.upm.spi.store.StoreLocation;
 import io.upm.spi.topology.Endpoint;
 import io.upm.testkit.engine.BenchContext;
 import io.upm.testkit.engine.EngineBox;
@@ -93,11 +97,20 @@ final class KafkaUnit implements AutoCloseable {
   /** The size that its configuration is rendered for, if that is below the number of its peers. */
   int desiredUnits = Integer.MAX_VALUE;
 
+  /** The object store of its agent and its actions. */
+  volatile ObjectStore bucket;
+
   private String image;
   private boolean started;
 
-  private record Agent(ProcessRunner processes, Accounts accounts, Clock clock)
-      implements AgentContext {}
+  private record Agent(
+      ProcessRunner processes, Accounts accounts, Clock clock, Supplier<ObjectStore> bucket)
+      implements AgentContext {
+    @Override
+    public ObjectStore store(StoreLocation location) {
+      return bucket.get();
+    }
+  }
 
   KafkaUnit(String image, String name, String mode, Supplier<List<Peer>> peers) {
     this.box = new EngineBox(image, "java", 1024, 0);
@@ -112,7 +125,8 @@ final class KafkaUnit implements AutoCloseable {
         new Agent(
             box,
             user -> Optional.ofNullable(passwords.get(user)).map(Password::of),
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            () -> bucket);
     lifecycle = plugin.lifecycle(agent);
   }
 
@@ -223,7 +237,7 @@ final class KafkaUnit implements AutoCloseable {
 
   /** Returns another lifecycle for the running server, whose time the test controls. */
   EngineLifecycle lifecycleWith(Clock clock) {
-    return plugin.lifecycle(new Agent(box, agent.accounts(), clock));
+    return plugin.lifecycle(new Agent(box, agent.accounts(), clock, agent.bucket()));
   }
 
   Path configure(Path directory) {
@@ -297,6 +311,16 @@ final class KafkaUnit implements AutoCloseable {
         });
   }
 
+  AgentContext agent() {
+    return agent;
+  }
+
+  /** Restores its empty volumes, as {@code spec.restoreFrom} does before the first start. */
+  ActionResult restore(KafkaRestore.Parameters parameters, ActionContext context) {
+    configure(instance().layout().config());
+    return new KafkaRestore(agent.clock(), lifecycle::initialize).run(parameters, context);
+  }
+
   /** Returns the end of the server's log. */
   String log() {
     List<String> lines =
@@ -312,6 +336,8 @@ final class KafkaUnit implements AutoCloseable {
 
   @Override
   public void close() {
-    box.close();
+    try (box) {
+      lifecycle.close();
+    }
   }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -32,21 +33,34 @@ final class SingleBroker implements AutoCloseable {
   }
 
   SingleBroker(String image, Map<String, String> parameters) throws Exception {
-    unit = new KafkaUnit(image, "kf-0", "", this::peers);
+    this(image, "kf", parameters, _ -> {});
+  }
+
+  /** Takes the name of its set, and what happens to the unit before its first start. */
+  SingleBroker(
+      String image, String set, Map<String, String> parameters, Consumer<KafkaUnit> prepare)
+      throws Exception {
+    unit = new KafkaUnit(image, set + "-0", "", () -> peers(set));
     unit.desiredUnits = 1;
     unit.parameters.put("transaction.state.log.num.partitions", "2");
     unit.parameters.putAll(parameters);
     unit.volumes.put("disk2", unit.box.root().resolve("LOG_MOUNT"));
     TestCertificate.makeFor(unit.box.root(), List.of("ip:" + unit.box.address()))
         .write(unit.volumes.get("certificate"));
-    unit.awaitReady();
+    try {
+      prepare.accept(unit);
+      unit.awaitReady();
+    } catch (RuntimeException e) {
+      unit.close();
+      throw e;
+    }
     admin = superuser().admin();
   }
 
   /** All three peers have this unit's address, so that no other host is looked up. */
-  private List<Peer> peers() {
+  private List<Peer> peers(String set) {
     return IntStream.range(0, 3)
-        .mapToObj(at -> new Peer("kf-" + at, at, unit.box.address()))
+        .mapToObj(at -> new Peer(set + "-" + at, at, unit.box.address()))
         .toList();
   }
 

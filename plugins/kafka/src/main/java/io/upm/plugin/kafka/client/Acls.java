@@ -1,8 +1,5 @@
-package io.upm.plugin.kafka.provision;
+package io.upm.plugin.kafka.client;
 
-import io.upm.plugin.kafka.client.KafkaConnection;
-import io.upm.plugin.kafka.client.KafkaResults;
-import io.upm.plugin.kafka.client.PartitionState;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -23,14 +20,14 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Builds, reads and changes the ACLs that apply to users from any host. */
-record Acls(KafkaConnection wire) {
+public record Acls(KafkaConnection wire) {
   private static final String USER = "User:";
   private static final String ANY_HOST = "*";
 
   /**
    * @param privileges Kafka's operations, by the resource of a grant
    */
-  static Set<AclBinding> allow(String user, Map<String, List<String>> privileges) {
+  public static Set<AclBinding> allow(String user, Map<String, List<String>> privileges) {
     var acls = new HashSet<AclBinding>();
     privileges.forEach((resource, operations) -> {
       for (String operation : operations) {
@@ -42,11 +39,11 @@ record Acls(KafkaConnection wire) {
     return acls;
   }
 
-  static AclBinding deny(String user, ResourcePattern resource, AclOperation operation) {
+  public static AclBinding deny(String user, ResourcePattern resource, AclOperation operation) {
     return binding(user, resource, operation, AclPermissionType.DENY);
   }
 
-  static String userOf(AclBinding acl) {
+  public static String userOf(AclBinding acl) {
     return acl.entry().principal().substring(USER.length());
   }
 
@@ -54,31 +51,34 @@ record Acls(KafkaConnection wire) {
    * Returns all users' rules of one type, including the latest changes. The connected broker is
    * asked, because another one may not have them yet.
    */
-  List<AclBinding> read(AclPermissionType type) {
-    PartitionState.awaitMetadata(wire);
+  public List<AclBinding> read(AclPermissionType type) {
     var filter =
         new AclBindingFilter(
             ResourcePatternFilter.ANY,
             new AccessControlEntryFilter(null, ANY_HOST, AclOperation.ANY, type));
-    DescribeAclsResponseData response =
-        wire.send(new DescribeAclsRequest.Builder(filter).build().data());
-    return DescribeAclsResponse.aclBindings(response.resources()).stream()
-        .filter(acl -> acl.entry().principal().startsWith(USER))
-        .toList();
+    return read(filter).stream().filter(acl -> acl.entry().principal().startsWith(USER)).toList();
   }
 
-  void create(Collection<AclBinding> acls) {
+  /** Likewise returns the rules that match a filter. */
+  public List<AclBinding> read(AclBindingFilter filter) {
+    PartitionState.awaitMetadata(wire);
+    DescribeAclsResponseData response =
+        wire.send(new DescribeAclsRequest.Builder(filter).build().data());
+    return DescribeAclsResponse.aclBindings(response.resources());
+  }
+
+  public void create(Collection<AclBinding> acls) {
     if (!acls.isEmpty()) {
       KafkaResults.await(wire.admin().createAcls(acls).all());
     }
   }
 
-  void delete(Collection<AclBinding> acls) {
+  public void delete(Collection<AclBinding> acls) {
     deleteMatching(acls.stream().map(AclBinding::toFilter).toList());
   }
 
   /** Also deletes the user's deny rules, and those for single hosts. */
-  void deleteAllOf(String user) {
+  public void deleteAllOf(String user) {
     var entries =
         new AccessControlEntryFilter(USER + user, null, AclOperation.ANY, AclPermissionType.ANY);
     deleteMatching(List.of(new AclBindingFilter(ResourcePatternFilter.ANY, entries)));
