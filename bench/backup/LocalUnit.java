@@ -1,6 +1,8 @@
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.store.Mover;
+import io.upm.host.capability.PluginCapabilities;
 import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.spi.EnginePlugin;
@@ -31,6 +33,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -55,6 +60,16 @@ final class LocalUnit implements AgentContext, ActionContext {
 
   LocalUnit(EnginePlugin plugin, String version, String name, Map<String, String> settings)
       throws IOException {
+    this(plugin, version, name, settings, Map.of());
+  }
+
+  LocalUnit(
+      EnginePlugin plugin,
+      String version,
+      String name,
+      Map<String, String> settings,
+      Map<String, String> parameters)
+      throws IOException {
     this.plugin = plugin;
     Path data = Files.createDirectories(WORK.resolve(name));
     var layout =
@@ -74,7 +89,7 @@ final class LocalUnit implements AgentContext, ActionContext {
             plugin.descriptor().ports().stream()
                 .collect(Collectors.toMap(Port::name, Port::number)),
             List.of());
-    for (ConfigFile file : plugin.config().render(new ConfigInput(instance, Map.of()))) {
+    for (ConfigFile file : plugin.config().render(new ConfigInput(instance, parameters))) {
       Files.writeString(layout.config().resolve(file.path()), file.content());
     }
   }
@@ -96,6 +111,18 @@ final class LocalUnit implements AgentContext, ActionContext {
         throw new IllegalStateException(Files.readString(WORK.resolve("server.log")));
       }
     }
+  }
+
+  /** Then probes it each second, as an agent does, until the result is closed. */
+  AutoCloseable startWithBackgroundWork() throws Exception {
+    start();
+    EngineLifecycle lifecycle = plugin.lifecycle(this);
+    ScheduledExecutorService probes = Executors.newSingleThreadScheduledExecutor();
+    var _ = probes.scheduleWithFixedDelay(() -> lifecycle.probe(instance), 0, 1, TimeUnit.SECONDS);
+    return () -> {
+      probes.close();
+      lifecycle.close();
+    };
   }
 
   void stop() throws InterruptedException {
@@ -121,7 +148,11 @@ final class LocalUnit implements AgentContext, ActionContext {
   private <P extends Record> Map<String, String> call(
       AgentAction<P> action, Map<String, String> parameters) {
     return action
-        .run(new JsonMapper().convertValue(parameters, action.descriptor().parameters()), this)
+        .run(
+            new JsonMapper()
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .convertValue(parameters, action.descriptor().parameters()),
+            this)
         .values();
   }
 
