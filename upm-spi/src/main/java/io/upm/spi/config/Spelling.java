@@ -31,7 +31,7 @@ public final class Spelling {
    * missing, replaced or swapped letter. This is stricter than {@link #meant}, because engines have
    * settings as close as {@code min_wal_size} and {@code max_wal_size}.
    */
-  static boolean isTypo(String written, String name) {
+  public static boolean isTypo(String written, String name) {
     String one = plain(written);
     String other = plain(name);
     int start = 0;

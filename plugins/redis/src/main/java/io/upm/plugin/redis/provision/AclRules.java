@@ -1,7 +1,9 @@
 package io.upm.plugin.redis.provision;
 
+import io.upm.spi.config.Spelling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,6 +64,13 @@ final class AclRules {
   private static final Pattern MESSAGING =
       Pattern.compile(
           "(?i)\\+(@pubsub|@connection|ping|pubsub(\\|.+)?|s?publish|[ps]?(un)?subscribe)");
+
+  /** Modules and later versions add others, so only a typo of one of these is refused. */
+  private static final List<String> CATEGORIES =
+      List.of(
+          ("admin all bitmap blocking connection dangerous fast geo hash hyperloglog keyspace list"
+                  + " pubsub read scripting set slow sortedset stream string transaction write")
+              .split(" ", -1));
 
   private static final Pattern PASSWORD = Pattern.compile("(^|\\s|\\()[><#!]");
 
@@ -150,6 +159,9 @@ final class AclRules {
     if (!RULE.matcher(rule).matches()) {
       throw new IllegalArgumentException("\"%s\" is none of %s".formatted(rule, SYNTAX));
     }
+    if (rule.matches("[+-]@.+")) {
+      checkCategory(rule.substring(2).toLowerCase(Locale.ROOT));
+    }
     if (ADMINISTRATIVE.matcher(rule).matches()) {
       throw new IllegalArgumentException(
           ("%s is reserved for UPM, like all administrative commands; you can grant"
@@ -157,6 +169,14 @@ final class AclRules {
               .formatted(rule));
     }
     return rule;
+  }
+
+  private static void checkCategory(String name) {
+    for (String known : CATEGORIES) {
+      if (!CATEGORIES.contains(name) && Spelling.isTypo(name, known)) {
+        throw new IllegalArgumentException("@%s is no category; use @%s".formatted(name, known));
+      }
+    }
   }
 
   private static List<String> withoutAdmin(List<String> rules) {

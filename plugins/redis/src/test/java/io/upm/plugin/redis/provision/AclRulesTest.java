@@ -72,4 +72,11 @@ class AclRulesTest {
 
     assertThat(user.warning().contains("no keys")).isEqualTo(warns);
   }
+
+  @Test
+  void aMistypedCategoryIsRefusedButThatOfAModuleIsNot() {
+    assertThatThrownBy(() -> AclRules.parse("~a:* +@raed"))
+        .hasMessage("@raed is no category; use @read");
+    assertThat(AclRules.parse("+@READ +@json +@search +@bloom +@cms +@topk")).contains("+@json");
+  }
 }
