@@ -381,7 +381,10 @@ final class AppliedTopologyObjects implements TopologyObjects {
     pending.addAll(restarted);
     return new TopologyState(
         isObserved(object) && status.path("ready").asBoolean(false),
-        status.path("message").asText(""),
+        // The last message of a ready topology would contradict its readiness.
+        !isObserved(object) && status.path("ready").asBoolean(false)
+            ? "the topology's changed spec is being applied"
+            : status.path("message").asText(""),
         status.path("source").asText(""),
         nodes,
         pending,

@@ -159,6 +159,8 @@ final class AppliedTopologyObjectsTest {
     observed = true;
     known.orElseThrow().raw().getMetadata().setGeneration(2L);
     assertThat(isCurrent()).as("the spec has changed").isFalse();
+    assertThat(objects.state("toy", "here", "demo").orElseThrow().message())
+        .contains("is being applied");
   }
 
   private boolean isCurrent() {
