@@ -1,4 +1,4 @@
-import { Button, TextInput } from '@patternfly/react-core';
+import { Button, Label, TextInput } from '@patternfly/react-core';
 import { useState } from 'react';
 import type { Accident, BackupList } from '../../api';
 import { ActionButton } from '../../shared/ActionButton';
@@ -10,9 +10,16 @@ import { ProblemAlert } from '../../shared/QueryState';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
 import { useDenial } from '../context';
-import { keyOf, useAccidentText, useWholeAccidentText, type AccidentSearch, type WholeAccident } from './accidents';
+import {
+  hasRecovered,
+  keyOf,
+  useAccidentText,
+  useWholeAccidentText,
+  type AccidentSearch,
+  type WholeAccident,
+} from './accidents';
 import { RestorePointDialog } from './RestorePointDialog';
-import { useRecoveryTexts } from './useRecoveries';
+import { useRecoveries, useRecoveryTexts } from './useRecoveries';
 import { WindowTimeline } from './WindowTimeline';
 import { Message } from '../../shared/Message';
 
@@ -137,6 +144,7 @@ function Statements({ statements }: { statements: Accident[] }) {
   const { t } = useRecoveryTexts();
   const describe = useAccidentText();
   const format = useFormat();
+  const recoveries = useRecoveries().data?.items ?? [];
   const [limit, setLimit] = useState(FIRST_STATEMENTS);
   return (
     <>
@@ -149,6 +157,11 @@ function Statements({ statements }: { statements: Accident[] }) {
                 rows: format.number(one.rows ?? 0),
               })}
             </span>
+          )}{' '}
+          {recoveries.some((recovery) => hasRecovered(recovery, one)) && (
+            <Label isCompact color="green">
+              {t('recovery.alreadyRecovered')}
+            </Label>
           )}
         </div>
       ))}

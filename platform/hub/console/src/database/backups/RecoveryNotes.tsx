@@ -1,9 +1,9 @@
-import { useTranslation } from 'react-i18next';
 import { Alert } from '../../shared/Alert';
 import { Message } from '../../shared/Message';
+import { useRecoveryTexts } from './useRecoveries';
 
 export function RecoveryNotes({ notes }: { notes: string[] }) {
-  const { t } = useTranslation('database');
+  const { t } = useRecoveryTexts();
   return (
     <Alert variant="warning" isInline component="p" title={t('recovery.notes')}>
       <div className="upm-stack upm-tight">

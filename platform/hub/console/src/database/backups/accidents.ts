@@ -7,6 +7,7 @@ import {
   type AccidentFilter,
   type AccidentGroup,
   type AccidentList,
+  type Recovery,
 } from '../../api';
 import { keys } from '../../shared/keys';
 import { queryClient, useApi } from '../../shared/queries';
@@ -15,6 +16,15 @@ import { useWrite } from '../../shared/write';
 
 export const keyOf = ({ target, kind, database, schema, qualifiedTable, detail }: Accident) =>
   JSON.stringify([target, kind, database, schema, qualifiedTable, detail]);
+
+/** Whether a recovery has brought back what a statement has hit, as it was just before that. */
+export const hasRecovered = ({ phase, until, database, tables, schemas }: Recovery, accident: Accident) =>
+  phase === 'Succeeded' &&
+  until === accident.target &&
+  database === accident.database &&
+  (tables.length + schemas.length === 0 ||
+    tables.includes(accident.qualifiedTable) ||
+    schemas.includes(accident.schema));
 
 /** The statements that belong together, the oldest first, and what they have hit. */
 export interface WholeAccident extends Omit<AccidentGroup, 'statements'> {
