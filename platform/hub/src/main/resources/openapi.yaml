@@ -1938,7 +1938,7 @@ paths:
       operationId: changeClone
       tags: [Clones]
       summary: Changes when a clone expires.
-      description: Its action is clone.extend for a later expiry, and otherwise unitset.delete.
+      description: Its action is clone.extend for a later expiry, and otherwise clone.delete.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
@@ -1963,7 +1963,7 @@ paths:
       operationId: deleteClone
       tags: [Clones]
       summary: Deletes a clone with its UnitSet and its volumes.
-      description: Its action is unitset.delete.
+      description: Its action is clone.delete, which rules for unitset.delete cover too.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}

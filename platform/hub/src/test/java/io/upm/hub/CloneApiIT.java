@@ -85,10 +85,13 @@ class CloneApiIT extends WithFreshRecording {
     @Test
     void aRuleForClonesAlsoCoversThoseThatCountAsARestore() {
       createMaskedClone();
-      saveRule("clones", "{'approvals':1,'actions':['clone.create','clone.refresh']}");
+      saveRule(
+          "clones",
+          "{'approvals':1,'actions':['clone.create','clone.refresh','clone.delete','switchover.promote']}");
 
       assertThat(needsApproval(CLONES, Map.of("name", "mine", "from", "orders"))).isTrue();
       assertThat(needsApproval(DEV + "/refresh", Map.of("mask", "SELECT 1"))).isTrue();
+      ticketOf(owner.delete(DEV + "?confirm=dev"));
     }
 
     @Test

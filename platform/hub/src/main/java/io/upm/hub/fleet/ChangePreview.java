@@ -71,6 +71,15 @@ public final class ChangePreview {
       return hasPods(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK, PlanView.Fate.REMOVED);
     }
 
+    private String describeInterruption() {
+      if (hasPods(PlanView.Fate.HELD_BACK) && !hasPods(PlanView.Fate.REPLACED)) {
+        return "When the change takes effect, Pods may be replaced and a primary may be switched over. Their clients must reconnect.";
+      }
+      return replacesPods() && !hasPods(PlanView.Fate.REPLACED)
+          ? "The clients of each removed Pod are disconnected."
+          : "The clients of each replaced Pod must reconnect.";
+    }
+
     private boolean hasPods(PlanView.Fate... fates) {
       return objects.stream()
           .flatMap(object -> object.units().stream())
@@ -394,13 +403,7 @@ public final class ChangePreview {
     if (forecast.replacesPods()
         || (!forecast.complete()
             && effects.stream().anyMatch(effect -> !effect.before().isEmpty()))) {
-      risks.add(
-          new Risk(
-              Risk.Kind.INTERRUPTS_CLIENTS,
-              forecast.replacesPods()
-                      && !forecast.hasPods(PlanView.Fate.REPLACED, PlanView.Fate.HELD_BACK)
-                  ? "The clients of each removed Pod are disconnected."
-                  : "The clients of each replaced Pod must reconnect."));
+      risks.add(new Risk(Risk.Kind.INTERRUPTS_CLIENTS, forecast.describeInterruption()));
     }
     return risks.stream().distinct().toList();
   }

@@ -32,12 +32,15 @@ record ChangeFacts(
         || (replacesPods && risk == Risk.Kind.INTERRUPTS_CLIENTS);
   }
 
-  /** A rule for the copies of masked data would be useless if unmasked ones escaped it. */
+  /** Whether a rule's action, which may end with an asterisk, covers it. */
   boolean isNamedBy(String pattern) {
     List<String> names =
-        action.equals("unitset.restore")
-            ? List.of(action, "clone.create", "clone.refresh")
-            : List.of(action.toLowerCase(Locale.ROOT));
+        switch (action) {
+          // A rule for the copies of masked data would be useless if unmasked ones escaped it.
+          case "unitset.restore" -> List.of(action, "clone.create", "clone.refresh");
+          case "clone.delete" -> List.of(action, "unitset.delete");
+          default -> List.of(action.toLowerCase(Locale.ROOT));
+        };
     return names.stream().anyMatch(name -> ApprovalRule.fits(name, pattern));
   }
 

@@ -190,7 +190,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       return CloneRoutes.deleting(set.change(ClonedSet.DELETE_ACTION), clone.get());
     }
     PlannedChange change =
-        set.change(ClonedSet.DELETE_ACTION)
+        set.change(ClonedSet.DELETE_SET_ACTION)
             .confirmWith(set.name())
             .takingTime()
             .describe(

@@ -12,8 +12,16 @@ import java.util.Optional;
  * @param owner empty for a staging set, whose Clone may be in another project
  */
 public record ClonedSet(String name, Optional<Clone> owner) {
-  /** The action that deletes a clone, so that each approval rule for deletions covers it. */
-  public static final String DELETE_ACTION = "unitset.delete";
+  /**
+   * The action that deletes a clone. Each approval rule for {@link #DELETE_SET_ACTION} covers it.
+   */
+  public static final String DELETE_ACTION = "clone.delete";
+
+  public static final String DELETE_SET_ACTION = "unitset.delete";
+
+  public static boolean deletes(String action) {
+    return action.equals(DELETE_ACTION) || action.equals(DELETE_SET_ACTION);
+  }
 
   /** Sends a request only for a set that has the label of a clone. */
   public static Optional<ClonedSet> of(UserCluster cluster, UnitSet set) {
@@ -42,7 +50,7 @@ public record ClonedSet(String name, Optional<Clone> owner) {
    * @param action as the audit log has it
    */
   public Optional<String> refusalOf(String action) {
-    if (action.equals(DELETE_ACTION)) {
+    if (deletes(action)) {
       return Optional.empty();
     }
     if (owner.isEmpty()) {

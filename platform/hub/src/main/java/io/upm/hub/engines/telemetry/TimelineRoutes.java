@@ -13,6 +13,7 @@ import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiReply;
 import io.upm.hub.api.AuditTrail;
 import io.upm.hub.engines.backup.RecoveryRoutes;
+import io.upm.hub.engines.set.ClonedSet;
 import io.upm.hub.engines.set.RequestedSet;
 import io.upm.hub.engines.set.SetStatusReader;
 import io.upm.hub.fleet.ClusterRoutes;
@@ -244,8 +245,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
         audit.changesOf(set.cluster().name(), set.project(), set.name(), MAX_PER_SOURCE).stream()
             // The time of a creation is rounded down to the second.
             .takeWhile(change ->
-                !change.action().equals("unitset.delete")
-                    || change.time().isAfter(since.plusSeconds(1)))
+                !ClonedSet.deletes(change.action()) || change.time().isAfter(since.plusSeconds(1)))
             .toList();
     return Stream.concat(
         all.stream().filter(change -> !change.time().isBefore(since)),

@@ -64,7 +64,7 @@ final class RunPlanner {
       RunPlan.Change shown) {}
 
   private static final Set<String> ACTIONS_THAT_END_PODS =
-      Set.of("operation.restart", "operation.hibernate", "unitset.delete");
+      Set.of("operation.restart", "operation.hibernate", "unitset.delete", "clone.delete");
 
   private final StepRoutes routes;
   private final Workflow workflow;
