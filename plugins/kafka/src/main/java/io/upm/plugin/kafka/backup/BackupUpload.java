@@ -16,7 +16,6 @@ import io.upm.plugin.kafka.log.LogSlice;
 import io.upm.plugin.kafka.log.PartitionId;
 import io.upm.plugin.kafka.log.Segment;
 import io.upm.plugin.kafka.log.TopicMetadata;
-import io.upm.plugin.kit.Directories;
 import io.upm.plugin.kit.FileWork;
 import io.upm.plugin.kit.backup.FoundBackup;
 import io.upm.plugin.kit.backup.WantedEncoding;
@@ -144,7 +143,7 @@ final class BackupUpload implements AutoCloseable {
               .isPresent()) {
             reuse(ArchiveFolder.indexOf(previous.get(), kept.scratch()));
           }
-          long total = replicas.stream().mapToLong(BackupUpload::estimateBytes).sum();
+          long total = estimateBytes();
           var done = new AtomicLong();
           var open = new ArrayDeque<>(replicas);
           while (!open.isEmpty()) {
@@ -163,11 +162,17 @@ final class BackupUpload implements AutoCloseable {
         });
   }
 
-  private static long estimateBytes(Replica replica) {
-    return Math.max(
-        0,
-        Directories.size(replica.log.directory())
-            - replica.extents.stream().mapToLong(Extent::length).sum());
+  /** The size of a directory would include its indexes, which Kafka preallocates. */
+  private long estimateBytes() throws IOException {
+    long total = 0;
+    for (Replica replica : replicas) {
+      long stored =
+          replica.log.segmentsFrom(replica.logStart).stream()
+              .mapToLong(segment -> segment.file().toFile().length())
+              .sum();
+      total += Math.max(0, stored - replica.extents.stream().mapToLong(Extent::length).sum());
+    }
+    return total;
   }
 
   private void reuse(ArchiveIndex previous) throws IOException {
