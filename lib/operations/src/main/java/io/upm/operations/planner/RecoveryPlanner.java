@@ -342,7 +342,7 @@ public final class RecoveryPlanner {
           goal,
           "The units of %s download it from backup %s and the archive, while clients keep working."
               .formatted(name, choice.base().id()),
-          "Nothing is overwritten. An empty %s with its name is replaced, and otherwise the copy gets another name."
+          "Nothing is overwritten. It gets its own name if that is free or belongs to an empty %s, and otherwise another one."
               .formatted(style.databaseTerm()),
           "Its consumers get their positions back only if they are stopped.");
     }

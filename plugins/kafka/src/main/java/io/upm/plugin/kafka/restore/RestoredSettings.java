@@ -2,7 +2,6 @@ package io.upm.plugin.kafka.restore;
 
 import io.upm.plugin.kafka.KafkaEngine;
 import io.upm.plugin.kafka.client.Signal;
-import io.upm.spi.action.ClonedServer;
 import io.upm.spi.instance.Instance;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,10 +31,9 @@ final class RestoredSettings {
     for (ApiMessage setting : original) {
       switch (setting) {
         case ProducerIdsRecord ids -> nextProducerId = ids.nextProducerId();
-        // The administrator gets the new set's password, and a clone none of the original's logins.
+        // The administrator gets the new set's password.
         case UserScramCredentialRecord user
-            when user.name().equals(instance.user(KafkaEngine.ADMIN))
-                || ClonedServer.isClone(instance) -> {}
+            when user.name().equals(instance.user(KafkaEngine.ADMIN)) -> {}
         default -> records.add(setting);
       }
     }

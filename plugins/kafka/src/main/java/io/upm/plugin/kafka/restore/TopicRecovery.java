@@ -220,7 +220,7 @@ public record TopicRecovery(AgentContext agent) implements RecoveryCapability {
               .formatted(topic.name(), name));
     }
     if (ImportedTopics.pausesRetention(topic, TopicPolicy.of(instance))) {
-      notes.add(PausedRetention.advice(List.of(name), instance.identity()) + ".");
+      notes.add(PausedRetention.advice(List.of(name), instance.identity()));
     }
     return notes;
   }
