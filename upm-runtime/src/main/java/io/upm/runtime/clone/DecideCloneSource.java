@@ -16,6 +16,7 @@ import io.upm.api.Conditions;
 import io.upm.api.GrpcCall;
 import io.upm.api.GrpcCallStatus;
 import io.upm.api.RestoreFromSpec;
+import io.upm.api.UnitSetSpec;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.LogFlush;
 import io.upm.operations.backup.PrimaryCall;
@@ -115,6 +116,13 @@ record DecideCloneSource(
     }
     if (source.snapshots() instanceof SnapshotSupport.Missing(String reason)) {
       return Optional.of(reason);
+    }
+    UnitSetSpec original = source.set().getSpec();
+    if (original.hibernate()
+        && original.backup() != null
+        && spec().until() == null
+        && spec().backup() == null) {
+      return Optional.of(source.name() + " is hibernated");
     }
     return Optional.of("the clone's own volume has no snapshots")
         .filter(_ -> run.data().isPresent() && !replacesVolume);

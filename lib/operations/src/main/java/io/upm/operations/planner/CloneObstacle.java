@@ -2,9 +2,12 @@ package io.upm.operations.planner;
 
 import io.upm.api.Backup;
 import io.upm.api.CloneSpec;
+import io.upm.api.ConditionTypes;
+import io.upm.api.Conditions;
 import io.upm.api.UnitSet;
 import io.upm.operations.NamespaceReader;
 import io.upm.operations.catalog.CatalogCodec;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,21 @@ public record CloneObstacle(String field, String message) {
                 "%s has no scheduled backups, so the bucket has nothing to restore."
                     .formatted(name)))
         .filter(_ -> via == CloneSpec.Method.BUCKET && backup == null);
+  }
+
+  /** A source that doesn't run can't extend its archive to a later time. */
+  public static Optional<CloneObstacle> ofHibernation(UnitSet source, Instant until) {
+    return Optional.ofNullable(source.getStatus())
+        .filter(_ -> source.getSpec().hibernate())
+        .flatMap(status -> Conditions.find(status.conditions(), ConditionTypes.READY))
+        .filter(ready -> Conditions.FALSE.equals(ready.getStatus()))
+        .map(ready -> Instant.parse(ready.getLastTransitionTime()))
+        .filter(until::isAfter)
+        .map(since ->
+            new CloneObstacle(
+                "until",
+                "%s is hibernated, and its archived logs end before %s. Choose a time before its last commit, or the present to get all that is archived."
+                    .formatted(source.getMetadata().getName(), since)));
   }
 
   /** Returns the test for {@link #find} that asks the API server. */

@@ -94,6 +94,10 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
       @Nullable String backup,
       CloneSpec.@Nullable Method via) {
     CloneObstacle.find(source, until, backup, via, CloneObstacle.backupsIn(cluster, source))
+        .or(() ->
+            Optional.ofNullable(until)
+                .flatMap(TypedTime::parse)
+                .flatMap(time -> CloneObstacle.ofHibernation(source, time)))
         .ifPresent(obstacle -> {
           throw ViewException.ofOption(
               ViewException.Kind.REFUSED, "--" + obstacle.field(), obstacle.message());

@@ -7,12 +7,15 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.upm.api.Clone;
+import io.upm.api.UnitSet;
 import io.upm.operations.NamespaceReader;
+import io.upm.operations.planner.CloneObstacle;
 import io.upm.operations.planner.ClonePlanner;
 import io.upm.operations.planner.ObjectWrite;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,5 +42,18 @@ class ClonePlannerTest {
     assertThat(write.body().at("/spec/expiresAfter").asText()).isEqualTo(expiresAfter);
     assertThat(ClonePlanner.parseLifetime(expiresAfter).map(CREATED::plus))
         .contains(planner.expiryIn(clone, remaining));
+  }
+
+  @Test
+  void aTimeAfterTheSourcesHibernationIsRefused() {
+    UnitSet source =
+        Serialization.unmarshal(
+            "metadata: {name: orders}\nspec: {hibernate: true}\nstatus: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '%s'}]}"
+                .formatted(CREATED),
+            UnitSet.class);
+
+    assertThat(CloneObstacle.ofHibernation(source, CREATED.minusSeconds(1))).isEmpty();
+    assertThat(CloneObstacle.ofHibernation(source, CREATED.plusSeconds(1)))
+        .hasValueSatisfying(obstacle -> assertThat(obstacle.message()).contains("is hibernated"));
   }
 }
