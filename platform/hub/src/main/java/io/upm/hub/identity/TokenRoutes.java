@@ -120,7 +120,7 @@ final class TokenRoutes {
             Intent.inHub(
                 "token.revoke",
                 user.account().name(),
-                "Revoke the API token %s.".formatted(token.name()),
+                "Revoke the API token %s, and any that it has created.".formatted(token.name()),
                 ""),
             handle -> TokenTable.revoke(handle, token.id()));
     return ApiReply.noContent();
