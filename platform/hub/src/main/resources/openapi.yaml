@@ -1899,7 +1899,7 @@ paths:
       operationId: createClone
       tags: [Clones]
       summary: Creates a clone, which replaces a failed or expired one of its name.
-      description: Its action for approval rules and the audit log is unitset.restore, also with a script. A plain copy of a masked clone has clone.create.
+      description: Its action is clone.create. Approval rules for unitset.restore apply too, also with a script, except to a plain copy of a masked clone.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
@@ -1984,7 +1984,7 @@ paths:
       operationId: refreshClone
       tags: [Clones]
       summary: Replaces a clone's data by a new copy. Its address and its passwords stay.
-      description: Its action is unitset.restore. A masked clone that gets neither a new script nor a time has clone.refresh.
+      description: Its action is clone.refresh. Approval rules for unitset.restore apply too, unless a masked clone gets neither a new script nor a time.
       parameters:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -316,6 +317,38 @@ class TicketsIT extends WithTickets {
         .isAfterOrEqualTo(start);
     assertHas(ticket(waiting), "{'state':'awaitingWindow'}");
     assertThat(units()).isEqualTo(3);
+  }
+
+  @Test
+  void aRuleForAnActionCoversAnEditWithItsEffect() {
+    saveRule("sizes", "{'approvals':1,'actions':['operation.scale']}");
+
+    assertThat(
+            owner
+                .patch(ORDERS_SET + "?dryRun=true", json("{'spec':{'minReadySeconds':7}}"))
+                .ok()
+                .has("approval"))
+        .isFalse();
+    awaitState(ticketOf(scale(owner, "")), "awaitingApproval");
+  }
+
+  @Test
+  void aTicketThatOnlyWaitsForItsWindowOverwritesNoLaterChange() {
+    LocalTime start = LocalTime.now(ZoneOffset.UTC).plusSeconds(75).truncatedTo(ChronoUnit.MINUTES);
+    saveRule(
+        "night",
+        "{'approvals':0,'window':{'from':'%s','to':'%s'}}".formatted(start, start.plusHours(1)));
+    long number = ticketOf(scale(owner, ""));
+    patch("shop/unitsets/orders", "{'spec':{'units':4}}");
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(() -> assertHas(ticket(number), "{'state':'awaitingApproval'}"));
+    assertThat(ticket(number).path("history").toString()).contains("a later change of spec.units");
+    assertThat(units()).isEqualTo(4);
+
+    decide(admin, number, "approve").ok();
+    eventually(() -> assertThat(units()).isEqualTo(5));
   }
 
   @Test

@@ -7,14 +7,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** What approval rules know of one change. */
+/**
+ * What approval rules know of one change.
+ *
+ * @param implied the further actions whose rules apply to it
+ */
 record ChangeFacts(
     String action,
     TicketTarget target,
     boolean mayLoseData,
     boolean replacesPods,
-    List<Risk.Kind> risks) {
+    List<Risk.Kind> risks,
+    List<String> implied) {
+
   ChangeFacts {
+    // Stored tickets may have none.
+    implied = Objects.requireNonNullElse(implied, List.of());
     // The tickets that 0.2.0 has stored have none.
     risks = Objects.requireNonNullElse(risks, List.of());
     // An upgrade in place replaces Pods. Whichever rule covers it must cover the online one too.
@@ -23,6 +31,15 @@ record ChangeFacts(
 
   ChangeFacts(String action, TicketTarget target, boolean mayLoseData, boolean replacesPods) {
     this(action, target, mayLoseData, replacesPods, List.of());
+  }
+
+  ChangeFacts(
+      String action,
+      TicketTarget target,
+      boolean mayLoseData,
+      boolean replacesPods,
+      List<Risk.Kind> risks) {
+    this(action, target, mayLoseData, replacesPods, risks, ImpliedActions.atLeast(action));
   }
 
   /** A step that was not previewed has only the two flags that its workflow declares. */
@@ -34,14 +51,8 @@ record ChangeFacts(
 
   /** Whether a rule's action, which may end with an asterisk, covers it. */
   boolean isNamedBy(String pattern) {
-    List<String> names =
-        switch (action) {
-          // A rule for the copies of masked data would be useless if unmasked ones escaped it.
-          case "unitset.restore" -> List.of(action, "clone.create", "clone.refresh");
-          case "clone.delete" -> List.of(action, "unitset.delete");
-          default -> List.of(action.toLowerCase(Locale.ROOT));
-        };
-    return names.stream().anyMatch(name -> ApprovalRule.fits(name, pattern));
+    return ApprovalRule.fits(action.toLowerCase(Locale.ROOT), pattern)
+        || implied.stream().anyMatch(name -> ApprovalRule.fits(name, pattern));
   }
 
   boolean endangersData() {
@@ -64,7 +75,8 @@ record ChangeFacts(
                 new TicketTarget(change.cluster(), change.project(), change.object()),
                 change.mayLoseData(),
                 change.replacesPods(),
-                change.risks().stream().map(Risk::kind).distinct().toList()))
+                change.risks().stream().map(Risk::kind).distinct().toList(),
+                ImpliedActions.of(change)))
         .toList();
   }
 

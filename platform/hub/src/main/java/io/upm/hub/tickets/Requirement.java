@@ -23,6 +23,10 @@ record Requirement(
     boolean allowEmergency) {
   static final String PROTECTED_PROJECT = "protected-project";
 
+  /** Without it, a ticket that only waits for a window would undo what nobody has seen it undo. */
+  static final Requirement OVERWRITE =
+      new Requirement("overwrites-later-change", 1, null, null, /* allowEmergency= */ true);
+
   /** Returns what the rules, and the protection of projects, ask of these changes. */
   static List<Requirement> of(
       List<ApprovalRule> rules,

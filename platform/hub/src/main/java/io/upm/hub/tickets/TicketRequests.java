@@ -89,8 +89,10 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
                 target,
                 change.mayLoseData(),
                 /* replacesPods= */ true,
-                List.of(Risk.Kind.values())));
-    // Only the whole plan shows the risks, so it is made only if they matter.
+                List.of(Risk.Kind.values()),
+                ImpliedActions.atMost(change.action())));
+    // Only the whole plan shows the risks and the changed fields, so it is made only if they
+    // matter.
     List<ChangeFacts> changes =
         access.requirementsOf(mildest, now).equals(access.requirementsOf(worst, now))
             ? mildest

@@ -6,10 +6,13 @@ import io.upm.hub.workflows.run.RunPlan;
 import io.upm.hub.workflows.run.RunState;
 import io.upm.hub.workflows.run.RunSupervisor;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict;
+import io.upm.operations.plan.PlanView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +61,8 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
       return;
     }
     Instant now = services.clock().instant();
+    RunPlan previous = TicketTable.planOf(transaction, number).plan();
+    List<String> overwritten = findOverwritten(previous, plan);
     List<ChangeFacts> changes = ChangeFacts.of(plan);
     List<Requirement> matching =
         Requirement.of(
@@ -65,18 +70,15 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
             changes,
             TicketAccess.forTicket(services)::labelsOf,
             locked.ticket().request().created());
+    List<Requirement> requirements = Requirement.union(before.requirements(), matching);
+    if (!overwritten.isEmpty() && requirements.stream().allMatch(one -> one.approvals() == 0)) {
+      requirements = Requirement.union(requirements, List.of(Requirement.OVERWRITE));
+    }
     Ticket ticket =
         locked
             .ticket()
-            .replanned(
-                new Ticket.Scope(
-                    plan.digest(),
-                    stage,
-                    changes,
-                    Requirement.union(before.requirements(), matching)),
-                now);
+            .replanned(new Ticket.Scope(plan.digest(), stage, changes, requirements), now);
     if (!samePlan) {
-      RunPlan previous = TicketTable.planOf(transaction, number).plan();
       // A title that the requester has written stays.
       if (ticket.request().title().equals(TicketRequests.titleOf(previous.summary()))) {
         ticket = ticket.withTitle(TicketRequests.titleOf(plan.summary()));
@@ -90,11 +92,44 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
         samePlan
             ? "The run has reached a further approval step. Earlier approvals don't count for it."
             : "The plan has changed, so earlier approvals no longer count.";
+    if (!overwritten.isEmpty()) {
+      text +=
+          " It would overwrite a later change of %s, so it needs an approval. Or cancel it, and request the change again."
+              .formatted(overwritten.getFirst());
+    }
     history.record(
         transaction,
         locked,
         ticket,
         TicketEvent.of(TicketEvent.Type.PLAN_CHANGED, now, null, text));
+  }
+
+  /**
+   * Returns the fields of specs that both plans write, and whose value has changed between them.
+   */
+  private static List<String> findOverwritten(RunPlan previous, RunPlan next) {
+    Map<List<String>, String> seen = valuesBefore(previous);
+    return valuesBefore(next).entrySet().stream()
+        .filter(
+            field -> !seen.getOrDefault(field.getKey(), field.getValue()).equals(field.getValue()))
+        .map(field -> field.getKey().getLast())
+        .sorted()
+        .toList();
+  }
+
+  private static Map<List<String>, String> valuesBefore(RunPlan plan) {
+    var values = new HashMap<List<String>, String>();
+    for (RunPlan.Change change : plan.changes()) {
+      for (PlanView.ObjectPlan object : change.plan()) {
+        object.fields().stream()
+            .filter(field -> field.path().startsWith("spec."))
+            .forEach(field ->
+                values.put(
+                    List.of(change.step(), object.kind(), object.name(), field.path()),
+                    field.before()));
+      }
+    }
+    return values;
   }
 
   /** Returns the removed lines, and then the added ones. A line counts as often as it occurs. */

@@ -4,7 +4,6 @@ import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.HubPermission;
-import io.upm.hub.engines.backup.RecoveryRoutes;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.operations.plan.Risk;
@@ -60,23 +59,17 @@ enum CloneExposure {
         .isAfter(Instant.parse(clone.getMetadata().getCreationTimestamp()));
   }
 
-  /**
-   * Begins the change of a clone.
-   *
-   * @param lesserAction its action if it doesn't count as a restore
-   */
+  /** Begins the change of a clone. Its risk makes the rules for restores apply to it. */
   PlannedChange begin(
-      UserCluster cluster, String lesserAction, String project, String name, OperationPlan plan) {
+      UserCluster cluster, String action, String project, String name, OperationPlan plan) {
+    PlannedChange change = new PlannedChange(cluster, action, project, name).following(plan);
     if (this == ALREADY_MASKED) {
-      return new PlannedChange(cluster, lesserAction, project, name).following(plan);
+      return change;
     }
-    PlannedChange change =
-        new PlannedChange(cluster, RecoveryRoutes.RESTORE_ACTION, project, name)
-            .following(plan)
-            .requiring(
-                HubPermission.OWN,
-                "This copy may have unmasked data, so it needs the role owner in %s, as a restore does."
-                    .formatted(project));
+    change.requiring(
+        HubPermission.OWN,
+        "This copy may have unmasked data, so it needs the role owner in %s, as a restore does."
+            .formatted(project));
     return plan.risks().stream().anyMatch(risk -> risk.kind() == Risk.Kind.WIDENS_ACCESS)
         ? change
         : change.risking(

@@ -49,7 +49,7 @@ public record TimelineRoutes(RequestedSet.Finder sets, SetStatusReader statuses,
   private static final String CHANGE = "change";
 
   private static final Set<String> CREATING_ACTIONS =
-      Set.of("unitset.create", RecoveryRoutes.RESTORE_ACTION, "move.create");
+      Set.of("unitset.create", RecoveryRoutes.RESTORE_ACTION, "clone.create", "move.create");
 
   /** A restore is audited before it waits for the original's newest logs. */
   private static final Duration MAX_CREATION_TIME = Duration.ofMinutes(2);
