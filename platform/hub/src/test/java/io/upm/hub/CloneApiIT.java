@@ -155,7 +155,7 @@ class CloneApiIT extends WithFreshRecording {
             Reason.FORBIDDEN,
             "as a restore does");
         assertHas(
-            admin.get("/audit?filter=user:dev").items().getFirst(), "{'action':'clone.create'}");
+            admin.get("/audit?filter=user:dev").items().getFirst(), "{'action':'clone.refresh'}");
       } finally {
         server.delete(rbac + "rolebindings/cloner");
         server.delete(rbac + "roles/cloner");

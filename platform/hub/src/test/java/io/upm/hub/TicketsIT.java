@@ -248,7 +248,11 @@ class TicketsIT extends WithTickets {
   @Test
   void aPlanThatChangedAfterItsApprovalGoesBack() {
     saveRule("two", "{'approvals':2,'group':'dba'}");
-    long number = ticketOf(scale(owner, ""));
+    long number =
+        ticketOf(
+            owner.post(
+                ORDERS_SET + "/operations",
+                json("{'operation':'scale','parameters':{'units':5}}")));
     String digest = decide(dana, number, "approve").ok().at("/plan/digest").asText();
     patch("shop/unitsets/orders", "{'spec':{'units':4}}");
     decide(dave, number, "approve").ok();
