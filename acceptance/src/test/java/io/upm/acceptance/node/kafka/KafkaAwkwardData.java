@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -98,6 +99,8 @@ final class KafkaAwkwardData implements EngineAdapter.AwkwardData {
     try (Admin admin = clients.admin()) {
       var topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
       admin.describeConfigs(List.of(topic)).all().get().get(topic).entries().stream()
+          // A restored copy has one broker, and so other defaults.
+          .filter(entry -> entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
           .map(entry -> entry.name() + "=" + entry.value())
           .sorted()
           .forEach(lines::add);

@@ -80,6 +80,11 @@ class KafkaScenariosIT extends NodeScenarios {
   }
 
   @Override
+  public void completeRestore(ScenarioSet set) {
+    set.upm("run", set.unit(0), "resume-retention", "--yes").requireSuccess();
+  }
+
+  @Override
   public Applicability<String> backupAction() {
     return Applicability.of("backup");
   }

@@ -85,6 +85,11 @@ public interface EngineAdapter {
   }
 
   /**
+   * Does what the manual asks for once a restored set has its data. It may be called repeatedly.
+   */
+  default void completeRestore(ScenarioSet set) {}
+
+  /**
    * Returns what makes a set with {@code spec.backup} archive its logs now. It gets the primary.
    */
   default Applicability<UnitOperation> logArchiving() {

@@ -301,6 +301,9 @@ public final class ScenarioSet {
     awaitReady();
     writeSome();
     units().forEach(this::verifyData);
+    if (objects.get("UnitSet", name()).path("spec").has("restoreFrom")) {
+      run.engine.completeRestore(this);
+    }
     Eventually.holds("upm status exits with 0", () -> run.engine.status(this).exitCode() == 0);
   }
 
