@@ -58,11 +58,13 @@ test.each([
   ['Kafka', 'analytics', 'events'],
   ['etcd', 'analytics', 'registry'],
 ])('every operation of %s has a form with all its fields', async (_, project, name) => {
-  const { offers } = await api<OperationList>(
+  const list = await api<OperationList>(
     'admin',
     'GET',
     `/clusters/local/projects/${project}/unitsets/${name}/operations`,
   );
+  // The steps of an upgrade have a tab of their own.
+  const offers = list.offers.filter((offer) => offer.group !== 'upgrade');
   const page = await openAs('admin', `/databases/local/${project}/${name}/operations`);
   const tiles = page.locator('.upm-db-offers button');
   const dialog = page.getByRole('dialog');

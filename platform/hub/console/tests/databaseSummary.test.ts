@@ -91,7 +91,7 @@ test('every tab fits at 200 % zoom, in Chinese and in the dark theme', async () 
   });
   const tabs = page.getByRole('navigation', { name: '数据库页面' }).getByRole('link');
   await see(tabs);
-  expect(await tabs.count()).toBe(9);
+  expect(await tabs.count()).toBe(11);
   for (const [index, tab] of (await tabs.all()).entries()) {
     await tab.press('Enter');
     await see(tab.and(page.locator('[aria-current]')));

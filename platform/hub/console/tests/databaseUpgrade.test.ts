@@ -93,7 +93,8 @@ test('an online upgrade shows both sets, and its cutover can be taken back', asy
 
   for (const step of ['Cut over', 'Roll back']) {
     await button(page, step).click();
-    await see(dialog.getByText('Writes pause for some seconds'));
+    // No runtime moves the writes here, so the way back has no pause.
+    await see(dialog.getByText(step === 'Cut over' ? 'Writes pause for some seconds' : 'Return the writes of reports'));
     await checkPage(page, `database-upgrade-${step.replace(' ', '-').toLowerCase()}`);
     await button(dialog, step).click();
     await dialog.waitFor({ state: 'detached' });
