@@ -23,7 +23,7 @@ record Requirement(
     boolean allowEmergency) {
   static final String PROTECTED_PROJECT = "protected-project";
 
-  /** Without it, a ticket that only waits for a window would undo what nobody has seen it undo. */
+  /** Prevents a stale write by a ticket that needs no approval, and only waits for a window. */
   static final Requirement OVERWRITE =
       new Requirement("overwrites-later-change", 1, null, null, /* allowEmergency= */ true);
 
