@@ -62,13 +62,16 @@ fetch_driver() {
 cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$1/stat"; }
 
 # java_in_pod NAMESPACE POD: prints the process id of the Pod's agent or runtime.
-java_in_pod() {
+java_in_pod() { process_in_pod "$1" "$2" java; }
+
+# process_in_pod NAMESPACE POD PROGRAM: prints the id of the Pod's oldest process with that name.
+process_in_pod() {
   local uid pid
   uid=$(kube -n "$1" get pod "$2" -o 'jsonpath={.metadata.uid}') || exit
-  for pid in $(pgrep -x java); do
+  for pid in $(ps -C "$3" -o pid= --sort=start_time); do
     if grep -qsF "/pods/$uid/" "/proc/$pid/mountinfo"; then echo "$pid" && return; fi
   done
-  die "Pod $2 has no Java process on this machine."
+  die "Pod $2 has no process $3 on this machine."
 }
 
 # apply_default_set NAMESPACE ENGINE [FIELDS]: three units with UPM's defaults, named after their engine.

@@ -8,6 +8,7 @@ import java.sql.SQLException;
  * Inserts a row every 10 ms through each address, and reconnects after an error. For each line of
  * its input, it prints each address's longest time without a write and its errors since the last line.
  * The arguments are a file with the password of the user app, and then NAME=HOST:PORT for each address.
+ * With -DconnectionForEachRow=true, it also notices a server that only refuses new connections.
  */
 void main(String[] arguments) throws Exception {
   String password = Files.readString(Path.of(arguments[0]));
@@ -24,6 +25,8 @@ void main(String[] arguments) throws Exception {
 }
 
 static final class Inserter implements Runnable {
+  private static final boolean CONNECTION_FOR_EACH_ROW = Boolean.getBoolean("connectionForEachRow");
+
   private final String name;
   private final String url;
   private final String password;
@@ -44,7 +47,7 @@ static final class Inserter implements Runnable {
     while (true) {
       try (Connection connection = DriverManager.getConnection(url, "app", password);
           PreparedStatement insert = connection.prepareStatement("INSERT INTO writes DEFAULT VALUES RETURNING id")) {
-        while (true) {
+        do {
           ResultSet row = insert.executeQuery();
           row.next();
           acknowledged.add(row.getLong(1));
@@ -53,7 +56,7 @@ static final class Inserter implements Runnable {
           lastWrite = now;
           writes.release();
           LockSupport.parkNanos(10_000_000);
-        }
+        } while (!CONNECTION_FOR_EACH_ROW);
       } catch (SQLException _) {
         errors.incrementAndGet();
         LockSupport.parkNanos(50_000_000);
