@@ -61,7 +61,9 @@ test('an administrator creates a user, a group and a role, and takes them away a
   await button(dialog, 'Revoke').click();
   await row(page, group).waitFor({ state: 'detached' });
   await tab('Users').click();
-  await button(row(page, name), 'Edit').click();
+  await button(row(page, name), 'Delete').click();
+  await checkPage(page, 'users-delete');
+  await button(dialog, 'Disable instead').click();
   await dialog.getByLabel('Disabled').check();
   await button(dialog, 'Save').click();
   await see(row(page, name).getByText('Disabled'));

@@ -47,7 +47,9 @@ test('an owner creates a masked clone from a file, extends it and deletes it', a
   const { expires } = await api<Clone>('vera', 'GET', `${CLONES}/${name}`);
   expect(Date.parse(expires!) - Date.now()).toBeGreaterThan(29 * 86_400_000);
 
-  // It has no UnitSet yet, but it has a page.
+  // It has no UnitSet yet, but its project lists it, and it has a page.
+  await page.goto('/projects/local/shop');
+  await see(clone(name).getByText('Creating'));
   await page.goto(`/databases/local/shop/${name}`);
   await button(clone(name), 'Delete').click();
   await dialog.getByRole('textbox').fill(name);

@@ -36,6 +36,7 @@ export function AuditEntryDialog({ entry, onClose }: { entry: AuditEntry; onClos
           [t('audit.outcome'), <OutcomeLabel outcome={entry.outcome} />],
           [t('audit.message'), entry.message && <Message text={entry.message} />],
           [t('audit.time'), <Time value={entry.time} absolute />],
+          [t('audit.outcomeTime'), entry.outcomeTime && <Time value={entry.outcomeTime} absolute />],
           [t('roles.kinds.user'), entry.user],
           [t('audit.via'), entry.via],
           [t('common.address'), entry.address],

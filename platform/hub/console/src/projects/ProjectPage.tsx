@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useNavigate, useParams } from 'react-router';
 import { deleteProject, listUnitSets, type Project } from '../api';
 import { CreateDatabaseButton } from '../databases/CreateDatabaseButton';
+import { ClonesWithoutData } from '../database/clones/ClonesWithoutData';
 import { DatabaseTable } from '../databases/DatabaseTable';
 import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
@@ -96,6 +97,7 @@ function ProjectView({ project }: { project: Project }) {
           {({ items }) => <DatabaseTable rows={items} />}
         </QueryState>
       </Section>
+      {!unreachable && <ClonesWithoutData path={path} cannotOwn={cannotOwn} />}
       {!unreachable && <BackupStores path={path} cannotOwn={cannotOwn} />}
       {!unreachable && <DeletedDatabases path={path} cannotOwn={cannotOwn} />}
       {editing && <ProjectSettingsDialog project={project} onClose={() => setEditing(false)} />}

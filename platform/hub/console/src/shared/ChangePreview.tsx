@@ -10,6 +10,8 @@ import { RISK_KINDS } from './risks';
 import { FieldChanges } from './FieldChanges';
 import { Message } from './Message';
 
+const VERB_COLORS = { CREATE: 'green', CHANGE: 'blue', DELETE: 'red', NOTHING: 'grey' } as const;
+
 const FATE_COLORS: Record<UnitPlan['fate'], LabelProps['color']> = {
   MADE: 'green',
   REPLACED: 'orange',
@@ -28,7 +30,7 @@ function ObjectPlanView({ plan }: { plan: ObjectPlan }) {
   return (
     <div className="upm-plan upm-stack upm-tight">
       <div className="upm-row">
-        <Label isCompact color={plan.verb === 'CREATE' ? 'green' : plan.verb === 'CHANGE' ? 'blue' : 'grey'}>
+        <Label isCompact color={VERB_COLORS[plan.verb]}>
           {t(`change.verb.${plan.verb}`)}
         </Label>
         <strong className="upm-break">

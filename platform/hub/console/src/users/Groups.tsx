@@ -11,6 +11,7 @@ import { toList } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
 import { Empty, QueryState } from '../shared/QueryState';
 import { Section } from '../shared/Section';
+import { DeletionAlternatives } from './DeletionAlternatives';
 import { GrantRoleDialog } from './GrantRoleDialog';
 import { useGroups } from './queries';
 import { useDeletion, useEditForm } from '../shared/edit';
@@ -58,18 +59,23 @@ function GroupDialog({ group, taken, onClose }: { group?: Group; taken: string[]
 function DeleteGroupDialog({ group, onClose }: { group: Group; onClose: () => void }) {
   const { t } = useTranslation();
   const { name } = group;
+  const edit = useDeletion(group);
+  const rights = useRightsText()(group);
+  const [emptying, setEmptying] = useState(false);
+  if (emptying) return <GroupDialog group={group} taken={[]} onClose={onClose} />;
   return (
     <FormDialog
       title={t('groups.delete', { name })}
       submitLabel={t('common.delete')}
       danger
-      edit={useDeletion(group)}
+      edit={edit}
       request={(headers) => deleteGroup({ path: { group: name }, headers })}
       doneMessage={t('groups.deleted', { name })}
       onClose={onClose}
     >
       <p>{t('groups.deleteHelp')}</p>
-      <p>{t('groups.grants', { name, rights: useRightsText()(group) })}</p>
+      <p>{t('groups.grants', { name, rights })}</p>
+      <DeletionAlternatives subject={name} lockOutLabel={t('groups.editInstead')} onLockOut={() => setEmptying(true)} />
     </FormDialog>
   );
 }

@@ -4,9 +4,10 @@ import { CheckField, FieldErrors, TextField } from '../shared/Field';
 import { optional, toList, useForm } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
 import { useNewPassword } from '../shared/newPassword';
-import { use } from 'react';
+import { use, useState } from 'react';
 import { useDeletion, useEditForm } from '../shared/edit';
 import { fieldMessages } from '../shared/problem';
+import { DeletionAlternatives } from './DeletionAlternatives';
 import { afterLeaving, GroupsField, LastApproverWarnings } from './groupRights';
 
 interface Props {
@@ -129,18 +130,22 @@ export function SignOutUserDialog({ user, onClose }: Props) {
 export function DeleteUserDialog({ user, onClose }: Props) {
   const { name } = user;
   const { t } = useTranslation();
+  const edit = useDeletion(user);
+  const [disabling, setDisabling] = useState(false);
+  if (disabling) return <EditUserDialog user={user} onClose={onClose} />;
   return (
     <FormDialog
       title={t('users.delete', { name })}
       submitLabel={t('common.delete')}
       danger
-      edit={useDeletion(user)}
+      edit={edit}
       request={(headers) => deleteUser({ path: { user: name }, headers })}
       doneMessage={t('users.deleted', { name })}
       onClose={onClose}
     >
       <p>{t('users.deleteHelp')}</p>
       <LastApproverWarnings membersAfter={afterLeaving(name, [])} />
+      <DeletionAlternatives subject={name} lockOutLabel={t('users.disableInstead')} onLockOut={() => setDisabling(true)} />
     </FormDialog>
   );
 }

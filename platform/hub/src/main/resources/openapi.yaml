@@ -2865,7 +2865,7 @@ components:
         name: {type: string}
         verb:
           type: string
-          enum: [CREATE, CHANGE, NOTHING]
+          enum: [CREATE, CHANGE, DELETE, NOTHING]
         fields:
           type: array
           items: {$ref: '#/components/schemas/FieldChange'}
@@ -4937,6 +4937,7 @@ components:
           description: started means that the change is still being carried out, or that its result is not known. deferred means that its rollout waits for the maintenance window.
         message: {type: string}
         hash: {type: string}
+        outcomeTime: {type: string, format: date-time, description: When the hub recorded this outcome. It is absent while the outcome is started.}
     AuditList:
       type: object
       description: A list.

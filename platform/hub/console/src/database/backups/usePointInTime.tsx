@@ -5,8 +5,8 @@ import { SelectField, TextField } from '../../shared/Field';
 import { firstWholeSecond, localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
 import { useRecoveryEnd } from './useRecoveryEnd';
 
-/** Lets a form choose a time in the recovery window. */
-export function usePointInTime(list: BackupList) {
+/** Lets a form choose a time in the recovery window. It starts with the proposed time, or the end of the window. */
+export function usePointInTime(list: BackupList, proposed?: Date) {
   const restorableUntil = list.endUnknown && !list.lastObserved ? undefined : list.restorableUntil;
   const restorableFrom = list.restorableFrom && firstWholeSecond(list.restorableFrom);
   const { t } = useTranslation('database');
@@ -16,7 +16,7 @@ export function usePointInTime(list: BackupList) {
   const [firstEnd, setFirstEnd] = useState(restorableUntil);
   if (restorableUntil && !firstEnd) setFirstEnd(restorableUntil);
   const [typed, setText] = useState<string>();
-  const text = typed ?? toWallClock(firstEnd ? new Date(firstEnd) : opened, 'local');
+  const text = typed ?? toWallClock(proposed ?? (firstEnd ? new Date(firstEnd) : opened), 'local');
   const instant = parseWallClock(text, zone);
   const shown = (time: string) => toWallClock(new Date(time), zone);
   // The end of the range is left to the hub, because a running database archives its newest logs first.

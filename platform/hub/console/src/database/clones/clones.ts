@@ -19,6 +19,10 @@ export function obstacleOf(clone: Clone, change: 'refresh' | 'expiry' | 'delete'
   return change === 'refresh' && isCopying(clone) && 'clones.isCopying';
 }
 
+/** Returns the time that a failed copy was asked for, so that the next attempt proposes it again. */
+export const timeOfFailedCopy = ({ failed, phase, until }: Clone) =>
+  (failed || phase === 'Failed') && until?.includes('T') && Date.parse(until) ? new Date(until) : undefined;
+
 /** Returns a file's text, or the key of the text that says why it is no script. */
 export async function readScript(file: Blob): Promise<{ script: string } | { error: string }> {
   // A character of a string has at most three bytes in UTF-8. A dump that was chosen by mistake is not read.

@@ -7,6 +7,7 @@ import { optional, toList, useForm } from '../../shared/form';
 import { localZone, useFormat } from '../../shared/format';
 import type { UnitSetRef } from '../../shared/keys';
 import { useDatabase, type CloneChange } from '../context';
+import { timeOfFailedCopy } from './clones';
 import { useDataTime, useScript } from './fields';
 import { clonePath } from './useClone';
 
@@ -94,16 +95,16 @@ function RefreshDialog({ path, clone, onClose }: Props) {
   const { t } = useTranslation('database');
   const time = useDataTime(
     { ...path, project: clone.fromProject, name: clone.from },
-    { enabled: clone.fromProject === path.project },
+    { enabled: clone.fromProject === path.project, proposed: timeOfFailedCopy(clone) },
   );
   const script = useScript(t('clones.newScript'), t('clones.newScriptHelp'));
   const body = { until: time.until, mask: script.mask };
   return (
     <ChangeDialog
       title={t('clones.refreshOf', { name: clone.name })}
-      description={t('clones.refreshHelp', { from: clone.from })}
-      submitLabel={t('clones.refresh')}
-      danger
+      description={t(clone.data ? 'clones.refreshHelp' : 'clones.retryHelp', { from: clone.from })}
+      submitLabel={t(clone.data ? 'clones.refresh' : 'common.retry')}
+      danger={Boolean(clone.data)}
       incomplete={time.error || script.error}
       edit={useEdit(clone)}
       request={(options) => refreshClone({ path: clonePath(path), body, ...options })}

@@ -13,7 +13,7 @@ import { MAX_SCRIPT_LENGTH, readScript } from './clones';
 const NO_BACKUPS: BackupList = { items: [], total: 0, pointInTime: false, actions: [] };
 
 /** Lets a form choose the time of a clone's data. It has no fields if the source archives no logs. */
-export function useDataTime(source: UnitSetRef, { enabled = true } = {}) {
+export function useDataTime(source: UnitSetRef, { enabled = true, proposed }: { enabled?: boolean; proposed?: Date } = {}) {
   const { t } = useTranslation('database');
   const list =
     useApi(
@@ -21,8 +21,8 @@ export function useDataTime(source: UnitSetRef, { enabled = true } = {}) {
       (signal) => listBackups({ path: source, query: { limit: 1 }, signal }),
       { enabled },
     ).data ?? NO_BACKUPS;
-  const [choice, setChoice] = useState<'now' | 'past'>('now');
-  const time = usePointInTime(list);
+  const [choice, setChoice] = useState<'now' | 'past'>(proposed ? 'past' : 'now');
+  const time = usePointInTime(list, proposed);
   const isPast = choice === 'past';
   const fields = (list.pointInTime || isPast) && (
     <>

@@ -78,6 +78,24 @@ class HubAuditTest extends WithRunningHub {
     assertThat(admin.get("/audit/verify").ok().path("intact").asBoolean()).isTrue();
   }
 
+  @Test
+  void anEntryShowsWhenItsChangeTookEffect() {
+    var intent = new Intent("operation.resize", "local", "shop", "orders", "Resize.", "");
+    long entry = fixture.features.audit.start(ADA, intent, number -> number);
+    assertThat(admin.get("/audit?filter=object:orders").items().getFirst().has("outcomeTime"))
+        .isFalse();
+
+    fixture.advance(Duration.ofMinutes(7));
+    fixture.features.audit.report(entry, new AuditTrail.Outcome(State.SUCCEEDED, ""));
+
+    JsonNode shown = admin.get("/audit?filter=object:orders").items().getFirst();
+    String ended = shown.path("outcomeTime").asText();
+    assertThat(Duration.between(Instant.parse(shown.path("time").asText()), Instant.parse(ended)))
+        .isGreaterThanOrEqualTo(Duration.ofMinutes(7));
+    assertThat(admin.get("/audit?filter=object:orders+" + ended.substring(11, 19)).items())
+        .hasSize(1);
+  }
+
   /** Returns the path of its outcome. */
   private String startChangeOfAda() {
     var intent = new Intent("operation.restart", "local", "shop", "orders", "Restart.", "");

@@ -64,6 +64,32 @@ class RecoveryApiIT extends WithFreshRecording {
     }
 
     @Test
+    void aTicketDoesNotRepeatARecoveryThatAColleagueHasRunMeanwhile() {
+      saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");
+      var request = Map.of("database", "shop", "until", accident("912").path("time").asText());
+      long first = ticketOf(owner.post(RECOVERIES, request));
+      long second = ticketOf(owner.post(RECOVERIES, request));
+      awaitState(second, "awaitingApproval");
+      decide(admin, first, "approve").ok();
+      eventually(() -> assertThat(viewer.get(RECOVERIES).items()).hasSize(5));
+      String name =
+          one(viewer.get(RECOVERIES).ok().path("items"), "until", request.get("until"))
+              .path("name")
+              .asText();
+      patch(
+          "shop/recoveries/%s/status".formatted(name),
+          "{'status':%s}".formatted(stored("shop/recoveries/orders-done").path("status")));
+      awaitState(first, "done");
+
+      decide(admin, second, "approve").ok();
+
+      eventually(
+          () -> assertThat(ticket(second).toString()).contains("It would repeat Recovery " + name));
+      awaitState(second, "awaitingApproval");
+      assertThat(viewer.get(RECOVERIES).items()).hasSize(5);
+    }
+
+    @Test
     void aProtectedProjectAdmitsAPlainSearchAndNothingElse() {
       protectShop();
       assertHas(operator.post(ACCIDENTS + "/search", "{}").ok(), "{'searching':true}");

@@ -83,7 +83,7 @@ public enum SpecFields {
 
   /** These variables would give a copy the original's replication mode, cluster or log archive. */
   private static final String VARIABLES_OF_ORIGINAL =
-      "ARCH_MODE|\\w+_CLUSTER|(WAL|\\w+_ARCHIVE)_\\w+";
+      "ARCH_MODE|\\w+_CLUSTER|(WAL|\\w+_ARCHIVE)_(DESTINATION|ENDPOINT|REGION|COMPRESSION|ENCRYPTION|SECRET_MOUNT|DEFAULTS_VERSION)";
 
   /** The volumes that can be mounted a second time without affecting the data of others. */
   private static final List<String> SHAREABLE_VOLUMES =

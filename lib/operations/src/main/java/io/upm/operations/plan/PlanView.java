@@ -17,6 +17,7 @@ public record PlanView(List<ObjectPlan> objects) {
   public enum Verb {
     CREATE,
     CHANGE,
+    DELETE,
     NOTHING
   }
 

@@ -33,6 +33,7 @@ public final class OperationPlan {
   private final List<Warning> warnings = new ArrayList<>();
   private final List<Risk> statedRisks = new ArrayList<>();
   private final List<ObjectWrite> writes = new ArrayList<>();
+  private final List<String> repeated = new ArrayList<>();
   private Optional<String> dataLoss = Optional.empty();
   private boolean alreadyDone;
 
@@ -69,6 +70,16 @@ public final class OperationPlan {
 
   OperationPlan warnIf(boolean applies, String warning) {
     return applies ? warn(warning) : this;
+  }
+
+  /** Notes the kind and name of an object that has already done the same. */
+  OperationPlan repeats(String object) {
+    repeated.add(object);
+    return this;
+  }
+
+  public List<String> repeated() {
+    return List.copyOf(repeated);
   }
 
   /** Adds a risk that the writes don't show. */

@@ -371,9 +371,10 @@ public final class RecoveryPlanner {
     plan.warnIf(
         !other.ended() && !other.getSpec().holdsLoad() && !spec.holdsLoad(),
         "It starts when Recovery %s has ended.".formatted(otherName));
-    plan.warnIf(
-        isSame && other.getStatus().recovered() != null,
-        "Recovery %s has recovered the same data before.".formatted(otherName));
+    if (isSame && other.getStatus().recovered() != null) {
+      plan.repeats("Recovery " + otherName)
+          .warn("Recovery %s has recovered the same data before.".formatted(otherName));
+    }
   }
 
   private static ViewException refusal(String message) {

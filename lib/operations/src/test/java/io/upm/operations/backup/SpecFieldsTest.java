@@ -60,4 +60,14 @@ class SpecFieldsTest {
         .hasToString(
             "{\"env\":[{\"name\":\"TZ\",\"value\":\"UTC\"}],\"parameters\":{\"work_mem\":\"8MB\"}}");
   }
+
+  @Test
+  void aCopyLosesTheArchiveAndKeepsVariablesWithSimilarNames() {
+    ObjectNode spec = JsonNodeFactory.instance.objectNode();
+    Stream.of("WAL_DESTINATION", "KAFKA_ARCHIVE_SECRET_MOUNT", "APP_ARCHIVE_DAYS", "WAL_MONITOR")
+        .forEach(name -> spec.withArrayProperty("env").addObject().put("name", name));
+
+    assertThat(SpecFields.keptBy(SpecFields.Purpose.COPY, spec).findValuesAsText("name"))
+        .containsExactly("APP_ARCHIVE_DAYS", "WAL_MONITOR");
+  }
 }

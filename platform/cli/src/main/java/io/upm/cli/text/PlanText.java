@@ -55,6 +55,7 @@ public final class PlanText {
     return switch (object.verb()) {
       case CREATE -> "would be created";
       case CHANGE -> "would change";
+      case DELETE -> "would be deleted";
       case NOTHING -> style.good("nothing would change");
     };
   }

@@ -1,14 +1,17 @@
 package io.upm.hub.audit;
 
 import java.time.Instant;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An intent together with its outcome, as the API shows it.
  *
  * @param hash that of the later of its rows
+ * @param outcomeTime when its outcome was recorded; null while it has none
  */
 record AuditEntry(
     long sequence,
@@ -24,9 +27,10 @@ record AuditEntry(
     String diff,
     String outcome,
     String message,
-    String hash) {
+    String hash,
+    @Nullable Instant outcomeTime) {
   static final String CSV_HEADER =
-      "sequence,time,user,via,address,action,cluster,project,object,summary,diff,outcome,message,hash\r\n";
+      "sequence,time,user,via,address,action,cluster,project,object,summary,diff,outcome,message,hash,outcomeTime\r\n";
 
   private static final Pattern FORMULA = Pattern.compile("^(?:[\\t\\r\\n]|[\\s\\p{Z}]*[-=+@＝＋－＠])");
 
@@ -45,7 +49,8 @@ record AuditEntry(
             diff,
             outcome,
             message,
-            hash)
+            hash,
+            Objects.toString(outcomeTime, ""))
         .map(AuditEntry::csvCell)
         .collect(Collectors.joining(",", "", "\r\n"));
   }

@@ -137,7 +137,8 @@ final class AuditSearch {
     String sql =
         """
         SELECT i.*, %s AS final_outcome,
-          COALESCE(c.message, '') AS final_message, COALESCE(c.row_hash, i.row_hash) AS final_hash
+          COALESCE(c.message, '') AS final_message, COALESCE(c.row_hash, i.row_hash) AS final_hash,
+          COALESCE(c.logged_at, 0) AS final_time
         %s WHERE i.completes = 0 %s AND i.seq < ? ORDER BY i.seq DESC LIMIT ?
         """
             .formatted(OUTCOME, ENTRIES, conditions);
@@ -162,7 +163,10 @@ final class AuditSearch {
         intent.diff(),
         result.getString("final_outcome"),
         result.getString("final_message"),
-        result.getString("final_hash"));
+        result.getString("final_hash"),
+        result.getString("final_outcome").equals(AuditRow.STARTED)
+            ? null
+            : Instant.ofEpochMilli(result.getLong("final_time")));
   }
 
   private void requireTerm(String key, List<String> values) {
@@ -199,10 +203,12 @@ final class AuditSearch {
             List.of(
                 word.matches("\\d{1,18}") ? Long.parseLong(word) : 0L,
                 word.matches("\\p{XDigit}{8,}") ? word + "%" : "-"));
-    time.ifPresent(known -> {
-      tests.add(known.condition());
-      values.addAll(known.arguments());
-    });
+    for (String column : List.of("i.logged_at", "c.logged_at")) {
+      time.ifPresent(known -> {
+        tests.add(known.conditionOn(column));
+        values.addAll(known.arguments());
+      });
+    }
     var texts = new ArrayList<>(List.of(word));
     time.map(SearchedTime::inUtc).ifPresent(texts::addAll);
     for (String text : texts) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * A search word that is a date, a time of day or both. It stands for a whole day, minute or second.
  *
- * @param condition SQL that selects the entries of that time
+ * @param condition SQL that selects the rows of that time, with {@code {time}} for their column
  * @param inUtc how a message may state that time; none for a date
  */
 record SearchedTime(String condition, List<Long> arguments, List<String> inUtc) {
@@ -65,9 +65,13 @@ record SearchedTime(String condition, List<Long> arguments, List<String> inUtc) 
     }
   }
 
+  String conditionOn(String column) {
+    return condition.replace("{time}", column);
+  }
+
   private static SearchedTime between(ZonedDateTime from, ZonedDateTime until, List<String> inUtc) {
     return new SearchedTime(
-        "(i.logged_at >= ? AND i.logged_at < ?)",
+        "({time} >= ? AND {time} < ?)",
         List.of(from.toInstant().toEpochMilli(), until.toInstant().toEpochMilli()),
         inUtc);
   }
@@ -75,7 +79,7 @@ record SearchedTime(String condition, List<Long> arguments, List<String> inUtc) 
   private static SearchedTime onAnyDay(LocalTime clock, Duration length, ZoneRules rules) {
     long start = clock.toSecondOfDay() * 1000L;
     return new SearchedTime(
-        "(i.logged_at + 1000 * %s) %% %d BETWEEN ? AND ?"
+        "({time} + 1000 * %s) %% %d BETWEEN ? AND ?"
             .formatted(offsetSeconds(rules), Duration.ofDays(1).toMillis()),
         List.of(start, start + length.toMillis() - 1),
         offsetsOf(rules)
@@ -100,7 +104,7 @@ record SearchedTime(String condition, List<Long> arguments, List<String> inUtc) 
         next != null && next.getInstant().isBefore(LAST);
         next = rules.nextTransition(next.getInstant())) {
       cases
-          .append(" WHEN i.logged_at < ")
+          .append(" WHEN {time} < ")
           .append(next.getInstant().toEpochMilli())
           .append(" THEN ")
           .append(next.getOffsetBefore().getTotalSeconds());

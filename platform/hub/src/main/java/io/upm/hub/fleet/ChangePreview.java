@@ -253,11 +253,12 @@ public final class ChangePreview {
   private ObjectPlan outline(Effect effect) {
     ClusterWrite write = effect.write();
     List<FieldChange> fields = effect.writtenFields();
-    boolean deletes = write.verb() == ClusterWrite.Verb.DELETE;
     Verb verb =
-        write.verb() == ClusterWrite.Verb.CREATE
-            ? Verb.CREATE
-            : fields.isEmpty() && !deletes ? Verb.NOTHING : Verb.CHANGE;
+        switch (write.verb()) {
+          case CREATE -> Verb.CREATE;
+          case DELETE -> Verb.DELETE;
+          case MERGE, EDIT -> fields.isEmpty() ? Verb.NOTHING : Verb.CHANGE;
+        };
     return new ObjectPlan(
         write.kind(),
         write.namespace(),
@@ -265,7 +266,7 @@ public final class ChangePreview {
         verb,
         verb == Verb.CREATE ? List.of() : fields,
         List.of(),
-        deletes ? List.of("It is deleted.") : change.notes(),
+        verb == Verb.DELETE ? List.of() : change.notes(),
         List.of(),
         List.of());
   }

@@ -32,6 +32,7 @@ public final class PlannedChange {
   private final Map<String, String> requestFields = new HashMap<>();
   private final List<String> varyingFields = new ArrayList<>();
   private final List<HasMetadata> sources = new ArrayList<>();
+  private final List<String> repeated = new ArrayList<>();
   private final Map<HubPermission, String> refusalsWithout = new EnumMap<>(HubPermission.class);
   private String summary = "";
   private String command = "";
@@ -79,6 +80,7 @@ public final class PlannedChange {
         });
     warnings.addAll(plan.warningsWithoutCommands());
     risks.addAll(plan.risks());
+    repeated.addAll(plan.repeated());
     plan.dataLoss().ifPresent(this::losesData);
     plan.writes().stream().map(ClusterWrite::of).forEach(writes::add);
     return this;
@@ -262,6 +264,11 @@ public final class PlannedChange {
   public PlannedChange onStandby() {
     isOnStandby = true;
     return warn("%s/%s/%s is a standby of another set.".formatted(cluster.name(), project, object));
+  }
+
+  /** Returns the objects that have already done what this change does. */
+  public List<String> repeated() {
+    return List.copyOf(repeated);
   }
 
   public boolean isOnStandby() {

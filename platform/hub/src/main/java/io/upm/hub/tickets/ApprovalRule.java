@@ -199,15 +199,21 @@ record ApprovalRule(
    * guards those labels, whatever its other conditions are.
    */
   boolean matches(ChangeFacts change, TargetLabels labels, Instant requested) {
-    return selects(change.target(), labels)
+    return (change.grantsInAllProjects()
+            ? selectsCluster(change.target(), labels)
+            : selects(change.target(), labels))
         && ((change.relabelsProject() && !projectLabels.isEmpty()) || covers(change, requested));
   }
 
   boolean selects(TicketTarget target, TargetLabels labels) {
-    return (clusters.isEmpty() || clusters.contains(target.cluster()))
+    return selectsCluster(target, labels)
         && (projects.isEmpty() || projects.contains(target.project()))
-        && labels.cluster().entrySet().containsAll(clusterLabels.entrySet())
         && labels.project().entrySet().containsAll(projectLabels.entrySet());
+  }
+
+  private boolean selectsCluster(TicketTarget target, TargetLabels labels) {
+    return (clusters.isEmpty() || clusters.contains(target.cluster()))
+        && labels.cluster().entrySet().containsAll(clusterLabels.entrySet());
   }
 
   private boolean covers(ChangeFacts change, Instant requested) {

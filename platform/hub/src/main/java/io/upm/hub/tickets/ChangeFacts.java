@@ -84,4 +84,9 @@ record ChangeFacts(
   boolean relabelsProject() {
     return action.equals("project.change") || action.equals("project.delete");
   }
+
+  /** Whether it grants a role in the whole cluster, and so in each project that a rule selects. */
+  boolean grantsInAllProjects() {
+    return action.equals("role.grant") && target.project().isEmpty();
+  }
 }

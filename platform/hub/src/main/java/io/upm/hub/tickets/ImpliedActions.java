@@ -1,5 +1,6 @@
 package io.upm.hub.tickets;
 
+import io.upm.hub.engines.set.ClonedSet;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.workflows.run.RunPlan;
 import io.upm.operations.plan.PlanView.FieldChange;
@@ -9,7 +10,8 @@ import java.util.Map;
 
 /**
  * Finds the further actions whose rules apply to a change, because it has their effect. Otherwise
- * an edit of the spec would be a way round each rule that names an action. It does no I/O.
+ * an edit of the spec would be a way round each rule that names an action, and the reverse. It does
+ * no I/O.
  */
 final class ImpliedActions {
   private static final String EDIT = "unitset.change";
@@ -20,6 +22,7 @@ final class ImpliedActions {
       Map.ofEntries(
           Map.entry("backup", List.of("backup-policy.remove", "backup-policy.set")),
           Map.entry("deletionProtection", List.of("operation.deletion-protection")),
+          Map.entry("disposable", List.of("operation.disposable")),
           Map.entry("hibernate", List.of("operation.hibernate", "operation.start")),
           Map.entry("image", List.of(PlannedChange.UPGRADE_ACTION)),
           Map.entry("maintenanceWindow", List.of("operation.maintenance-window")),
@@ -45,7 +48,12 @@ final class ImpliedActions {
 
   /** Returns what each change with this action implies. */
   static List<String> atLeast(String action) {
-    return action.equals("clone.delete") ? List.of("unitset.delete") : List.of();
+    if (action.equals(ClonedSet.DELETE_ACTION)) {
+      return List.of(ClonedSet.DELETE_SET_ACTION);
+    }
+    return BY_FIELD.values().stream().anyMatch(actions -> actions.contains(action))
+        ? List.of(EDIT)
+        : List.of();
   }
 
   /** A workflow's later step has no preview, and the workflow's author has declared its effect. */

@@ -23,9 +23,9 @@ record Requirement(
     boolean allowEmergency) {
   static final String PROTECTED_PROJECT = "protected-project";
 
-  /** Prevents a stale write by a ticket that needs no approval, and only waits for a window. */
-  static final Requirement OVERWRITE =
-      new Requirement("overwrites-later-change", 1, null, null, /* allowEmergency= */ true);
+  /** Keeps a ticket that only waits for a window from overwriting or repeating a later change. */
+  static final Requirement OVERTAKEN =
+      new Requirement("affects-later-change", 1, null, null, /* allowEmergency= */ true);
 
   /** Returns what the rules, and the protection of projects, ask of these changes. */
   static List<Requirement> of(

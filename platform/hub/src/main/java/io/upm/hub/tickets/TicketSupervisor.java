@@ -6,17 +6,11 @@ import io.upm.hub.workflows.run.RunPlan;
 import io.upm.hub.workflows.run.RunState;
 import io.upm.hub.workflows.run.RunSupervisor;
 import io.upm.hub.workflows.run.RunSupervisor.Verdict;
-import io.upm.operations.plan.PlanView;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /** Tells a run whether its ticket lets it go on, and records the run's progress in the ticket. */
@@ -61,8 +55,8 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
       return;
     }
     Instant now = services.clock().instant();
-    RunPlan previous = TicketTable.planOf(transaction, number).plan();
-    List<String> overwritten = findOverwritten(previous, plan);
+    RunPlan previous = samePlan ? plan : TicketTable.planOf(transaction, number).plan();
+    Optional<String> hazard = new PlanDifference(previous, plan).hazard();
     List<ChangeFacts> changes = ChangeFacts.of(plan);
     List<Requirement> matching =
         Requirement.of(
@@ -71,8 +65,8 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
             TicketAccess.forTicket(services)::labelsOf,
             locked.ticket().request().created());
     List<Requirement> requirements = Requirement.union(before.requirements(), matching);
-    if (!overwritten.isEmpty() && requirements.stream().allMatch(one -> one.approvals() == 0)) {
-      requirements = Requirement.union(requirements, List.of(Requirement.OVERWRITE));
+    if (hazard.isPresent() && requirements.stream().allMatch(one -> one.approvals() == 0)) {
+      requirements = Requirement.union(requirements, List.of(Requirement.OVERTAKEN));
     }
     Ticket ticket =
         locked
@@ -86,63 +80,22 @@ record TicketSupervisor(FleetServices services, TicketHistory history) implement
       TicketTable.replacePlan(
           transaction,
           ticket,
-          new TicketTable.StoredPlan(plan, diff(previous.text(), plan.text())));
+          new TicketTable.StoredPlan(plan, PlanDifference.diff(previous.text(), plan.text())));
     }
     String text =
         samePlan
             ? "The run has reached a further approval step. Earlier approvals don't count for it."
             : "The plan has changed, so earlier approvals no longer count.";
-    if (!overwritten.isEmpty()) {
+    if (hazard.isPresent()) {
       text +=
-          " It would overwrite a later change of %s, so it needs an approval. Or cancel it, and request the change again."
-              .formatted(overwritten.getFirst());
+          " %s, so it needs an approval. Or cancel it, and request the change again."
+              .formatted(hazard.get());
     }
     history.record(
         transaction,
         locked,
         ticket,
         TicketEvent.of(TicketEvent.Type.PLAN_CHANGED, now, null, text));
-  }
-
-  /**
-   * Returns the fields of specs that both plans write, and whose value has changed between them.
-   */
-  private static List<String> findOverwritten(RunPlan previous, RunPlan next) {
-    Map<List<String>, String> seen = valuesBefore(previous);
-    return valuesBefore(next).entrySet().stream()
-        .filter(
-            field -> !seen.getOrDefault(field.getKey(), field.getValue()).equals(field.getValue()))
-        .map(field -> field.getKey().getLast())
-        .sorted()
-        .toList();
-  }
-
-  private static Map<List<String>, String> valuesBefore(RunPlan plan) {
-    var values = new HashMap<List<String>, String>();
-    for (RunPlan.Change change : plan.changes()) {
-      for (PlanView.ObjectPlan object : change.plan()) {
-        object.fields().stream()
-            .filter(field -> field.path().startsWith("spec."))
-            .forEach(field ->
-                values.put(
-                    List.of(change.step(), object.kind(), object.name(), field.path()),
-                    field.before()));
-      }
-    }
-    return values;
-  }
-
-  /** Returns the removed lines, and then the added ones. A line counts as often as it occurs. */
-  static String diff(String before, String after) {
-    var added = new ArrayList<>(after.lines().toList());
-    var removed = new ArrayList<String>();
-    for (String line : before.lines().toList()) {
-      if (!added.remove(line)) {
-        removed.add(line);
-      }
-    }
-    return Stream.concat(removed.stream().map("- "::concat), added.stream().map("+ "::concat))
-        .collect(Collectors.joining("\n"));
   }
 
   @Override

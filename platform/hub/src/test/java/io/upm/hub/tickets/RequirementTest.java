@@ -126,4 +126,42 @@ class RequirementTest {
         .allSatisfy(
             one -> TicketSamples.rule("r", "{'approvals':1,'actions':['%s']}".formatted(one)));
   }
+
+  @Test
+  void aProjectsRuleCoversARoleInTheWholeCluster() {
+    var grant =
+        new ChangeFacts(
+            "role.grant",
+            new TicketTarget("east", "", "bob"),
+            /* mayLoseData= */ false,
+            /* replacesPods= */ false);
+    for (String project : List.of("'projects':['shop']", "'projectLabels':{'env':'prod'}")) {
+      String rule = "{'approvals':1,'actions':['role.grant'],%s,'clusters':['%s']}";
+      assertThat(of(rule.formatted(project, "east"), grant, TargetLabels.NONE)).hasSize(1);
+      assertThat(of(rule.formatted(project, "west"), grant, TargetLabels.NONE)).isEmpty();
+    }
+  }
+
+  @Test
+  void aRuleForEditsCoversTheOperationsThatEditTheSpec() {
+    assertThat(
+            List.of(
+                "operation.scale",
+                "parameters.change",
+                "backup-policy.remove",
+                "operation.disposable",
+                "operation.restart",
+                "backup.create"))
+        .filteredOn(action ->
+            of(
+                    "{'approvals':1,'actions':['unitset.change']}",
+                    new ChangeFacts(
+                        action,
+                        TicketSamples.ORDERS,
+                        /* mayLoseData= */ false,
+                        /* replacesPods= */ false),
+                    PRODUCTION)
+                .isEmpty())
+        .containsExactly("operation.restart", "backup.create");
+  }
 }

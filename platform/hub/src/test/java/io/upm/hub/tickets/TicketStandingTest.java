@@ -172,7 +172,7 @@ class TicketStandingTest {
 
   @Test
   void showsHowAPlanHasChanged() {
-    assertThat(TicketSupervisor.diff("a\nunits: 3\na", "a\nunits: 4"))
+    assertThat(PlanDifference.diff("a\nunits: 3\na", "a\nunits: 4"))
         .isEqualTo("- units: 3\n- a\n+ units: 4");
   }
 

@@ -89,6 +89,7 @@ public record CloneRoutes(RequestedSet.Finder sets) {
     Optional<String> newScript =
         common.script().filter(script -> !script.equals(resource.getSpec().mask()));
     Optional<UnitSet> source = unmaskedSource(clone);
+    boolean hasData = CloneItem.of(resource).data() != null;
     PlannedChange change =
         CloneExposure.ofRefresh(resource, source, until, newScript)
             .begin(
@@ -110,9 +111,14 @@ public record CloneRoutes(RequestedSet.Finder sets) {
         .takingTime()
         .blame("spec.", "")
         .explain(
-            List.of("Its address and its passwords stay. If the copy fails, it keeps its data."))
+            hasData
+                ? List.of(
+                    "Its address and its passwords stay. If the copy fails, it keeps its data.")
+                : List.of())
         .describe(
-            "Replace the data of the clone %s by a new copy of %s%s%s."
+            (hasData
+                    ? "Replace the data of the clone %s by a new copy of %s%s%s."
+                    : "Try again to create the clone %s as a copy of %s%s%s.")
                 .formatted(
                     clone.name(),
                     resource.getSpec().unitSet(),

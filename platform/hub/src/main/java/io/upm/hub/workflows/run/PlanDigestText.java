@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class PlanDigestText {
   static final String UNKNOWN_PODS = "  the effect on Pods is not known";
+  static final String REPEATS = "  it repeats ";
 
   /** Prefixes of the fields that vary by themselves, by kind. */
   private static final Map<String, List<String>> VARYING_FIELDS =

@@ -20,6 +20,15 @@ public record RunPlan(
     String summary,
     @Nullable String confirmation,
     List<Change> changes) {
+
+  /** Returns the objects that have already done what it does. */
+  public List<String> repeated() {
+    return text.lines()
+        .filter(line -> line.startsWith(PlanDigestText.REPEATS))
+        .map(line -> line.substring(PlanDigestText.REPEATS.length()))
+        .toList();
+  }
+
   /**
    * One step that changes a cluster.
    *

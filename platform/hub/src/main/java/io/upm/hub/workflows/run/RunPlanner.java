@@ -234,6 +234,7 @@ final class RunPlanner {
         PlanDigestText.ofWrites(
             previewed.preview().effects(), previewed.change().varyingFields(), secrets));
     lines.addAll(PlanDigestText.ofPods(previewed.forecast()));
+    previewed.change().repeated().forEach(object -> lines.add(PlanDigestText.REPEATS + object));
     if (previewed.change().isOnStandby()) {
       lines.add(PlanDigestText.ofStandby(previewed.shown().step()));
     }
