@@ -88,6 +88,24 @@ test('a rule turns a change into a ticket, which a second user approves', async 
   await see(row(olivia, store));
 });
 
+test('the end of a ticket is reported on another page', async () => {
+  await requireApproval('backup-store.create');
+  const olivia = await openAs('olivia', '/projects/local/shop');
+  await button(olivia, 'Create backup store').click();
+  await field(olivia, 'Name').fill(uniqueName('vault'));
+  await field(olivia, 'Bucket').fill('backups');
+  await field(olivia, 'Backup encryption').selectOption('None');
+  await button(olivia, 'Review').click();
+  await field(olivia, 'Reason').fill('The old bucket is full.');
+  await button(olivia, 'Request approval').click();
+  const number = await ticketNumber(olivia);
+  await olivia.getByRole('link', { name: 'Overview' }).click();
+
+  await api('admin', 'POST', `/tickets/${number}/decisions`, { decision: 'reject', comment: 'Use the other one.' });
+
+  await see(olivia.getByText(`Ticket ${number} was rejected`));
+});
+
 test('a ticket whose requester is gone can still be rejected', async () => {
   const name = `approver-${uniqueName('gone')}` as const;
   await api('admin', 'POST', '/users', { name, password, groups: ['administrators'] });

@@ -13,6 +13,7 @@ test.each([
   vi.stubEnv('TZ', zone);
   for (const language of ['en', 'zh']) {
     expect(toSearchWords(`ada ${formatTime(time, language)}`, language, {})).toBe(`ada ${word}`);
+    expect(toSearchWords(`${formatTime(time, language)}, without`, language, {})).toBe(`${word} without`);
   }
 });
 

@@ -28,6 +28,8 @@ export function toSearchWords(text: string, language: string, labels: Record<str
   const replaceWord = (shown: string, stored: string) =>
     words.replace(new RegExp(`(?<!\\S)${shown.replace(/[^\p{L}\d ]/gu, '\\$&')}(?!\\S)`, 'gi'), stored);
   if (CLOCK.test(words)) {
+    // In a sentence, punctuation follows the time or its zone.
+    words = words.replace(/(?<=\d\d:\d\d(?: \S+)?)[,.;](?!\S)/g, '');
     // The zone has another name in summer.
     for (const month of [0, 6]) words = replaceWord(zoneName(new Date(now.getFullYear(), month), language), '');
   }

@@ -84,6 +84,14 @@ export function DatabaseHeader({ tab }: { tab: string }) {
                 </Link>
               </span>
             )}
+            {detail.writesMovedTo && (
+              <span>
+                {t('upgrade.writesMovedTo')}{' '}
+                <Link to={databasePath({ ...path, name: detail.writesMovedTo }, tab === 'activity' ? tab : undefined)}>
+                  {detail.writesMovedTo}
+                </Link>
+              </span>
+            )}
             {detail.copyOf && (
               <span>
                 {t('upgrade.copyOf')}{' '}

@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useNavigate } from 'react-router';
 import { listBackups, listProjectBackups, listUnitSets, restore } from '../api';
+import { NO_BACKUPS, usePointInTime } from '../database/backups/usePointInTime';
+import { useOmissions } from '../shared/useOmissions';
 import { ActionButton } from '../shared/ActionButton';
 import { ChangeDialog } from '../shared/ChangeDialog';
 import { DataTable } from '../shared/DataTable';
@@ -39,10 +41,11 @@ function RestoreDialog({
   const { values, bind } = useForm({
     name: `${database.name}-restored`,
     backup: LATEST,
-    until: '',
     storageSize: '',
     continueBackups: true,
   });
+  const time = usePointInTime(range ?? NO_BACKUPS);
+  const omissions = useOmissions();
   const toTime = values.backup === POINT_IN_TIME;
   // The name alone could mean another database.
   const last = database.since ? lastRestorable(database.backups)?.name : undefined;
@@ -50,7 +53,8 @@ function RestoreDialog({
   const body = {
     name: values.name.trim(),
     from: database.name,
-    ...(toTime ? { until: values.until.trim() } : chosen),
+    ...(toTime ? { until: time.until } : chosen),
+    omit: omissions.omit,
     storageSize: optional(values.storageSize),
     continueBackups: values.continueBackups,
   };
@@ -65,7 +69,7 @@ function RestoreDialog({
     <ChangeDialog
       title={t('deleted.restoreNamed', { name: database.name })}
       submitLabel={t('deleted.restore')}
-      incomplete={toTime && !values.until.trim() && t('deleted.untilMissing')}
+      incomplete={toTime && time.error}
       request={(options) => restore({ path, body, ...options })}
       onDone={({ created }) =>
         void navigate(databasePath({ ...path, name: created?.kind === 'UnitSet' ? created.name : body.name }))
@@ -74,17 +78,8 @@ function RestoreDialog({
     >
       <TextField {...bind('name')} label={t('deleted.newName')} required />
       <SelectField {...bind('backup')} label={t('deleted.point')} options={points} />
-      {toTime && (
-        <TextField
-          {...bind('until')}
-          label={t('deleted.until')}
-          required
-          help={t('deleted.untilHelp', {
-            from: range?.restorableFrom ?? '',
-            until: (range?.endUnknown ? undefined : range?.restorableUntil) ?? t('deleted.archiveEnd'),
-          })}
-        />
-      )}
+      {toTime && time.fields}
+      {omissions.field}
       <TextField {...bind('storageSize')} label={t('create.storageSize')} help={t('deleted.storageHelp')} />
       <CheckField {...bind('continueBackups')} label={t('deleted.continueBackups')} />
     </ChangeDialog>

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useNavigate, useParams } from 'react-router';
 import { deleteProject, listUnitSets, type Project } from '../api';
 import { CreateDatabaseButton } from '../databases/CreateDatabaseButton';
-import { ClonesWithoutData } from '../database/clones/ClonesWithoutData';
+import { ProjectClones } from '../database/clones/ProjectClones';
 import { DatabaseTable } from '../databases/DatabaseTable';
 import { UnreachableClusters } from '../databases/UnreachableClusters';
 import { useAccess } from '../shared/access';
@@ -97,7 +97,7 @@ function ProjectView({ project }: { project: Project }) {
           {({ items }) => <DatabaseTable rows={items} />}
         </QueryState>
       </Section>
-      {!unreachable && <ClonesWithoutData path={path} cannotOwn={cannotOwn} />}
+      {!unreachable && <ProjectClones path={path} cannotOwn={cannotOwn} />}
       {!unreachable && <BackupStores path={path} cannotOwn={cannotOwn} />}
       {!unreachable && <DeletedDatabases path={path} cannotOwn={cannotOwn} />}
       {editing && <ProjectSettingsDialog project={project} onClose={() => setEditing(false)} />}

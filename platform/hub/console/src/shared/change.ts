@@ -35,6 +35,7 @@ export function useApplyChange(request: ChangeRequest, { edit, onDone, onRequest
   function reportTicket({ ticket = 0, summary }: Change) {
     const link = { to: ticketPath(ticket), label: t('approval.openTicket') };
     notify({ variant: 'info', title: t('approval.created', { ticket }), detail: summary, link });
+    follow({ id: ticket, summary, isTicket: true });
     if (isOpen()) onRequested(() => void navigate(link.to));
   }
 

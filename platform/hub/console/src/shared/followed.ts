@@ -2,8 +2,10 @@ import { useSyncExternalStore } from 'react';
 
 /** A change of this user whose outcome has not been reported yet. */
 export interface FollowedChange {
+  /** The number of its audit entry, or of its ticket. */
   id: number;
   summary: string;
+  isTicket?: boolean;
 }
 
 // The tab's storage outlasts a reload.
@@ -25,12 +27,17 @@ function subscribe(listener: () => void) {
 }
 
 /** Returns false if the change was not followed any more. */
-export function unfollow(id: number): boolean {
-  const wasFollowed = read().some((change) => change.id === id);
-  publish(read().filter((change) => change.id !== id));
+export function unfollow(change: FollowedChange): boolean {
+  const others = without(change);
+  const wasFollowed = others.length < read().length;
+  publish(others);
   return wasFollowed;
 }
 
-export const follow = (change: FollowedChange) => publish([...read().filter(({ id }) => id !== change.id), change]);
+export const follow = (change: FollowedChange) => publish([...without(change), change]);
+
+export const keyOf = ({ id, isTicket }: FollowedChange) => `${isTicket ? 'ticket' : 'change'} ${id}`;
+
+const without = (change: FollowedChange) => read().filter((other) => keyOf(other) !== keyOf(change));
 
 export const useFollowedChanges = () => useSyncExternalStore(subscribe, read);

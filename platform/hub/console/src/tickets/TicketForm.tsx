@@ -24,6 +24,7 @@ import { Empty, ProblemAlert } from '../shared/QueryState';
 import { Section } from '../shared/Section';
 import { option, upmCommand } from '../shared/shellWords';
 import { notify } from '../shared/Toasts';
+import { follow } from '../shared/followed';
 import { useSettled } from '../shared/useSettled';
 import { clearStalePicks, fromUrlParameters, publicEntries, toUrlParameters } from './parameters';
 import { NamesakePicker, PickerField, TimeField } from './pickers';
@@ -44,18 +45,22 @@ function usePreview(request: NewTicket | undefined) {
   return { query, isBusy, current: request && !isBusy && !query.error ? query.data : undefined };
 }
 
-function useCreateTicket() {
+function useCreateTicket(onStale: () => void) {
   const { t } = useTranslation('tickets');
   const navigate = useNavigate();
 
   const isOpen = useIsMounted();
   return useWrite({
     send: async ({ body, preview }: { body: NewTicket; preview: TicketPreview }, headers) => {
-      const query = { confirm: preview.plan.confirmation };
+      const query = { confirm: preview.plan.confirmation, reviewed: preview.plan.digest };
       return (await createTicket({ body, query, headers })).data as Ticket;
     },
     planOf: ({ preview }) => preview,
-    onSuccess: ({ number }) => {
+    onError: ({ reason }) => {
+      if (reason === 'stale') onStale();
+    },
+    onSuccess: ({ number, title }) => {
+      follow({ id: number, summary: title, isTicket: true });
       notify({ variant: 'info', title: t('approval.created', { ticket: number }) });
       refreshAll();
       if (isOpen()) void navigate(ticketPath(number));
@@ -133,7 +138,7 @@ export function TicketForm({ workflow }: { workflow: Workflow }) {
   const incomplete = useIncomplete(schema, parameters);
   const request = { workflow: workflow.name, parameters, notBefore: optional(values.notBefore) };
   const preview = usePreview(incomplete ? undefined : request);
-  const create = useCreateTicket();
+  const create = useCreateTicket(() => void preview.query.refetch());
 
   // The previous preview stays on screen while the next one is made, so that fields don't vanish under the cursor.
   const shown = incomplete ? undefined : preview.query.data;

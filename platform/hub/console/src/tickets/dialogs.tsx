@@ -5,6 +5,7 @@ import { Alert } from '../shared/Alert';
 import { SameCommand } from '../shared/CommandLine';
 import { TextField } from '../shared/Field';
 import { optional } from '../shared/form';
+import { follow } from '../shared/followed';
 import { FormDialog } from '../shared/FormDialog';
 import { option, upmCommand } from '../shared/shellWords';
 import { Message } from '../shared/Message';
@@ -66,7 +67,11 @@ export function DecisionDialog({ ticket, decision, readDigest, onClose }: Decisi
 
 const RUN_REQUESTS = { cancel: cancelRun, retry: retryRun };
 
-export function RunDialog({ ticket: { number }, action, onClose }: Props & { action: keyof typeof RUN_REQUESTS }) {
+export function RunDialog({
+  ticket: { number, title },
+  action,
+  onClose,
+}: Props & { action: keyof typeof RUN_REQUESTS }) {
   const { t } = useTranslation('tickets');
   return (
     <FormDialog
@@ -75,6 +80,7 @@ export function RunDialog({ ticket: { number }, action, onClose }: Props & { act
       closeLabel={t('common.close')}
       danger={action === 'cancel'}
       request={(headers) => RUN_REQUESTS[action]({ path: { ticket: number }, headers })}
+      onDone={() => action === 'retry' && follow({ id: number, summary: title, isTicket: true })}
       onClose={onClose}
     >
       <p>{t(`run.${action}.help`)}</p>

@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { changeUser, createUser, deleteUser, revokeUserSessions, type User } from '../api';
+import { Alert } from '../shared/Alert';
 import { CheckField, FieldErrors, TextField } from '../shared/Field';
 import { optional, toList, useForm } from '../shared/form';
 import { FormDialog } from '../shared/FormDialog';
@@ -144,8 +145,15 @@ export function DeleteUserDialog({ user, onClose }: Props) {
       onClose={onClose}
     >
       <p>{t('users.deleteHelp')}</p>
+      {user.source === 'oidc' && (
+        <Alert variant="warning" isInline component="p" title={t('users.mayReturn', { name })} />
+      )}
       <LastApproverWarnings membersAfter={afterLeaving(name, [])} />
-      <DeletionAlternatives subject={name} lockOutLabel={t('users.disableInstead')} onLockOut={() => setDisabling(true)} />
+      <DeletionAlternatives
+        subject={name}
+        lockOutLabel={t('users.disableInstead')}
+        onLockOut={() => setDisabling(true)}
+      />
     </FormDialog>
   );
 }

@@ -2232,6 +2232,7 @@ paths:
       summary: Requests a run of a workflow. It starts at once if no rule asks for an approval or a window. A dry run returns the preview.
       parameters:
         - {$ref: '#/components/parameters/dryRun'}
+        - {name: reviewed, in: query, description: The digest of the preview's plan. The request is refused with 412 if the plan has changed since., schema: {type: string}}
         - {$ref: '#/components/parameters/confirm'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       requestBody:
@@ -3713,6 +3714,7 @@ components:
         pluginVersion: {type: string, description: The pinned plugin version.}
         managedBy: {type: string}
         proxyOf: {type: string, description: The database whose spec.proxy created this set.}
+        writesMovedTo: {type: string, description: 'The copy that takes its writes after the cutover of an online upgrade. The field writable then describes that copy.'}
         copyOf: {type: string, description: The database whose running upgrade or rehearsal created this set. The hub doesn't edit or delete such a copy.}
         clonable: {type: boolean, description: Whether its engine can be cloned.}
         maskable: {type: boolean, description: Whether a script can mask its clones.}

@@ -9,6 +9,7 @@ import { CommandLine } from '../../shared/CommandLine';
 import { useForm } from '../../shared/form';
 import { useFormat } from '../../shared/format';
 import { upmCommand } from '../../shared/shellWords';
+import { useTargetText } from './useTargetText';
 import { useDatabase, useDenial } from '../context';
 import { useAccidentText } from './accidents';
 import { useAccidentChoice } from './useAccidentChoice';
@@ -30,6 +31,7 @@ export function InspectionPanel(props: Props) {
   const { path } = useDatabase();
   const format = useFormat();
   const describe = useAccidentText();
+  const describeTarget = useTargetText();
   const notOwner = useDenial('own');
   const [dialog, setDialog] = useState<'move' | 'load'>();
   const close = () => setDialog(undefined);
@@ -46,7 +48,7 @@ export function InspectionPanel(props: Props) {
       <p role="status" className="upm-break">
         {accident
           ? t('recovery.inspection.showsBefore', { statement: describe(accident) })
-          : t('recovery.inspection.shows', { until: inspection.until })}{' '}
+          : t('recovery.inspection.shows', { until: describeTarget(inspection.until) })}{' '}
         {t('recovery.inspection.expires', { time: format.time(inspection.expires) })}
       </p>
       <CommandLine command={upmCommand('connect', inspection.temporarySet, '-n', path.project)} />

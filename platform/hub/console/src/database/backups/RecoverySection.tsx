@@ -8,6 +8,7 @@ import { DataTable } from '../../shared/DataTable';
 import { useFormat } from '../../shared/format';
 import { Section } from '../../shared/Section';
 import { Time } from '../../shared/Time';
+import { useTargetText } from './useTargetText';
 import { useDatabase, useDenial } from '../context';
 import { PhaseLabel } from '../controls';
 import { useAccidentText } from './accidents';
@@ -88,6 +89,7 @@ function RecoveryView({
 }) {
   const { t } = useRecoveryTexts();
   const describe = useAccidentText();
+  const describeTarget = useTargetText();
   const notOwner = useDenial('own');
   const { name, database, tables, schemas, until, created, phase, deleting, message, problem, warnings, recovered } =
     recovery;
@@ -121,7 +123,7 @@ function RecoveryView({
               ? describe(accident)
               : accident
                 ? t('recovery.before', { statement: describe(accident) })
-                : t('recovery.asOf', { until })}{' '}
+                : t('recovery.asOf', { until: describeTarget(until) })}{' '}
             · {name} · <Time value={created} />
           </span>
         </div>

@@ -8,6 +8,7 @@ import { CheckField, SelectField, TextField } from '../../shared/Field';
 import { optional, useForm } from '../../shared/form';
 import { useFormat } from '../../shared/format';
 import { databasePath } from '../../shared/paths';
+import { useOmissions } from '../../shared/useOmissions';
 import { useDatabase } from '../context';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { useAccidentChoice } from './useAccidentChoice';
@@ -41,6 +42,7 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
   const before = useAccidentChoice(accidents, accident);
   if (before.accident) targets.push('accident');
   const time = usePointInTime(list);
+  const omissions = useOmissions();
   const { values, bind } = useForm({
     name: `${path.name}-restored`,
     backup: (backup ?? backups[0])?.name ?? '',
@@ -70,6 +72,7 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
     before: target === 'accident' ? before.accident : undefined,
     units: typeof units === 'number' ? units : undefined,
     storageSize: optional(values.storageSize),
+    omit: omissions.omit,
     copyDeclared: values.copyDeclared || undefined,
     continueBackups: values.continueBackups || undefined,
   };
@@ -133,6 +136,7 @@ export function RestoreDialog({ list, backup, accidents, accident, scheduled, on
           placeholder={detail.row.storageSize}
         />
       </div>
+      {omissions.field}
       <CheckField {...bind('copyDeclared')} label={t('restore.copyDeclared')} help={t('restore.copyDeclaredHelp')} />
       {scheduled && (
         <CheckField {...bind('continueBackups')} label={t('restore.continue')} help={t('restore.continueHelp')} />

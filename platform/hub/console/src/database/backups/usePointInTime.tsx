@@ -5,6 +5,9 @@ import { SelectField, TextField } from '../../shared/Field';
 import { firstWholeSecond, localZoneName, parseWallClock, toRfc3339, toWallClock, type Zone } from './pointInTime';
 import { useRecoveryEnd } from './useRecoveryEnd';
 
+/** Stands in for a list that is loading. */
+export const NO_BACKUPS: BackupList = { items: [], total: 0, pointInTime: false, actions: [] };
+
 /** Lets a form choose a time in the recovery window. It starts with the proposed time, or the end of the window. */
 export function usePointInTime(list: BackupList, proposed?: Date) {
   const restorableUntil = list.endUnknown && !list.lastObserved ? undefined : list.restorableUntil;

@@ -6,6 +6,7 @@ import { SelectField, TextField } from '../../shared/Field';
 import { optional, toList, useForm } from '../../shared/form';
 import { localZone, useFormat } from '../../shared/format';
 import type { UnitSetRef } from '../../shared/keys';
+import { useOmissions } from '../../shared/useOmissions';
 import { useDatabase, type CloneChange } from '../context';
 import { timeOfFailedCopy } from './clones';
 import { useDataTime, useScript } from './fields';
@@ -18,6 +19,7 @@ export function CreateCloneDialog({ onClose }: { onClose: () => void }) {
   const { t } = useTranslation('database');
   const { path, detail } = useDatabase();
   const time = useDataTime(path);
+  const omissions = useOmissions();
   const script = useScript(t('clones.mask'), t(detail.asClone?.masked ? 'clones.maskAgainHelp' : 'clones.maskHelp'));
   const { values, bind, update } = useForm({
     name: `${path.name}-dev`,
@@ -33,6 +35,7 @@ export function CreateCloneDialog({ onClose }: { onClose: () => void }) {
     from: path.name,
     until: time.until,
     mask: script.mask,
+    omit: omissions.omit,
     expiresAfter: optional(values.expiresAfter),
     // A schedule would copy the same point in time again and again.
     ...(refreshSchedule && !time.until && { refreshSchedule, timeZone: localZone() }),
@@ -75,6 +78,36 @@ export function CreateCloneDialog({ onClose }: { onClose: () => void }) {
           <TextField {...bind('refreshSchedule')} label={t('schedule.cron')} help={t('schedule.cronHelp')} required />
         )}
       </div>
+      {omissions.field}
+    </ChangeDialog>
+  );
+}
+
+/** The user may have no role in the other project, so its clones can't be listed. */
+export function CopySharedCloneDialog({ path, onClose }: { path: Omit<UnitSetRef, 'name'>; onClose: () => void }) {
+  const { t } = useTranslation('database');
+  const { values, bind } = useForm({ fromProject: '', from: '', name: '', expiresAfter: LIFETIME });
+  const body: NewClone = {
+    fromProject: values.fromProject.trim(),
+    from: values.from.trim(),
+    name: values.name.trim(),
+    expiresAfter: optional(values.expiresAfter),
+  };
+  return (
+    <ChangeDialog
+      title={t('clones.copyShared')}
+      description={t('clones.copySharedHelp', { project: path.project })}
+      submitLabel={t('clones.create')}
+      incomplete={!(body.fromProject && body.from && body.name) && t('clones.copySharedIncomplete')}
+      request={(options) => createClone({ path, body, ...options })}
+      onClose={onClose}
+    >
+      <div className="upm-fields">
+        <TextField {...bind('fromProject')} label={t('clones.sharingProject')} required />
+        <TextField {...bind('from')} label={t('clones.sharedClone')} required />
+      </div>
+      <TextField {...bind('name')} label={t('clones.name')} required />
+      <TextField {...bind('expiresAfter')} label={t('clones.expiresAfter')} help={t('clones.expiresAfterHelp')} />
     </ChangeDialog>
   );
 }

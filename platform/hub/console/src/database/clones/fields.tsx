@@ -2,18 +2,19 @@ import { Button } from '@patternfly/react-core';
 import UploadIcon from '@patternfly/react-icons/dist/esm/icons/upload-icon';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { listBackups, type BackupList } from '../../api';
+import { listBackups } from '../../api';
 import { ChoiceField } from '../../shared/ChoiceField';
 import { CheckField, TextField } from '../../shared/Field';
 import { keys, type UnitSetRef } from '../../shared/keys';
 import { useApi } from '../../shared/queries';
-import { usePointInTime } from '../backups/usePointInTime';
+import { NO_BACKUPS, usePointInTime } from '../backups/usePointInTime';
 import { MAX_SCRIPT_LENGTH, readScript } from './clones';
 
-const NO_BACKUPS: BackupList = { items: [], total: 0, pointInTime: false, actions: [] };
-
 /** Lets a form choose the time of a clone's data. It has no fields if the source archives no logs. */
-export function useDataTime(source: UnitSetRef, { enabled = true, proposed }: { enabled?: boolean; proposed?: Date } = {}) {
+export function useDataTime(
+  source: UnitSetRef,
+  { enabled = true, proposed }: { enabled?: boolean; proposed?: Date } = {},
+) {
   const { t } = useTranslation('database');
   const list =
     useApi(

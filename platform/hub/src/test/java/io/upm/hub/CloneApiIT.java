@@ -51,6 +51,19 @@ class CloneApiIT extends WithFreshRecording {
     }
 
     @Test
+    void aHibernatedSourceWithoutBackupsIsRefusedWithItsRemedy() {
+      patch("shop/unitsets/orders", "{'spec':{'hibernate':true,'backup':null}}");
+
+      assertHas(
+          owner.post(CLONES + "?dryRun=true", Map.of("name", "dev", "from", "orders")).json(),
+          "{'remedy':{'operation':'start'}}");
+      assertProblem(
+          owner.post(CLONES + "/orders-qa/refresh?dryRun=true", "{}"),
+          Reason.CONFLICT,
+          "Start it first");
+    }
+
+    @Test
     void aScriptIsNoWayRoundTheApprovalOfARestore() {
       protectShop();
       saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");

@@ -35,6 +35,7 @@ abstract class NameApiCases extends WithTickets {
         "'clusters':['locl'] | There is no cluster locl.",
         "'projectLabels':{'evn':'prod'} | No project has the label evn=prod.",
         "'actions':['operation.hibernat'] | operation.hibernat is no operation",
+        "'actions':['plugin.*'],'projects':['shop'] | plugin.* belongs to no project",
         "'group':'dbsa' | Group dbsa has no enabled member"
       })
   void aRuleWithATypoSaysSoInItsDryRunAndInTheList(String field, String warning) {
@@ -208,6 +209,27 @@ abstract class NameApiCases extends WithTickets {
     try (exchange) {
       exchange.sendResponseHeaders(isListed ? 200 : 403, 0);
       exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  @Test
+  void aNewProjectsReviewNamesTheRolesThatItsNamespaceHasKept() {
+    server.apply(
+        "/api/v1/namespaces/former", "{apiVersion: v1, kind: Namespace, metadata: {name: former}}");
+    String binding = "/apis/rbac.authorization.k8s.io/v1/namespaces/former/rolebindings/kept";
+    server.apply(
+        binding,
+        "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: kept}, roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: upm-hub-owner}, subjects: [{kind: User, name: 'upm:bob'}]}");
+    try {
+      assertThat(
+              admin
+                  .post("/clusters/local/projects?dryRun=true", Map.of("name", "former"))
+                  .ok()
+                  .path("warnings")
+                  .toString())
+          .contains("keeps these roles: owner for user bob");
+    } finally {
+      server.delete(binding).orThrow();
     }
   }
 }

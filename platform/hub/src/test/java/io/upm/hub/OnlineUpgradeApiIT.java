@@ -9,6 +9,7 @@ import io.upm.hub.api.ApiProblem.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -95,7 +96,20 @@ class OnlineUpgradeApiIT extends WithFreshRecording {
           online(),
           "{'stage':'Cutover','copy':{'writer':true},'nextSteps':['finish-upgrade','roll-back','cancel-upgrade']}");
 
-      run("finish-upgrade").ok();
+      String moved = "{'metadata':{'annotations':{'upm.io/writes-moved-to':%s}}}";
+      patch("shop/unitsets/orders", moved.formatted("'orders-next'"));
+      eventually(() -> assertHas(viewer.get(ORDERS_SET).ok(), "{'writesMovedTo':'orders-next'}"));
+      assertHas(
+          owner.delete(ORDERS_SET + "?dryRun=true").json(),
+          "{'remedy':{'operation':'finish-upgrade'}}");
+      assertProblem(
+          owner.post(SHOP_PROJECT + "/clones?dryRun=true", Map.of("name", "dev", "from", "orders")),
+          Reason.CONFLICT,
+          "Clone orders-next instead");
+      patch("shop/unitsets/orders", moved.formatted("null"));
+      assertThat(run("finish-upgrade").ok().path("warnings").toString())
+          .contains("can still roll back")
+          .doesNotContain("ends the way back");
       run("postpone-finish").ok();
       assertHas(online(), "{'stage':'Cutover'}");
       Answer finish = run("finish-upgrade");

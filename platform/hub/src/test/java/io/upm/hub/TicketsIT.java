@@ -583,4 +583,32 @@ class TicketsIT extends WithTickets {
     }
     eventually(() -> assertThat(units()).isEqualTo(5));
   }
+
+  @Test
+  void aChangeThatWasReviewedAsARequestDoesNotRunWithoutItsTicket() {
+    saveRule("edits", "{'approvals':1,'actions':['unitset.change']}");
+    String review = scale(owner, "?dryRun=true").ok().path("review").asText();
+    ticketOf(scale(owner, "?reviewed=" + review));
+    admin.delete("/approval-rules/edits").ok();
+
+    assertProblem(scale(owner, "?reviewed=" + review), Reason.STALE, "needs no ticket");
+
+    assertThat(units()).isEqualTo(3);
+  }
+
+  @Test
+  void aTicketIsTiedToItsPreview() {
+    saveRule("all", "{'approvals':1}");
+    var request =
+        Map.of(
+            "workflow",
+            "restart",
+            "parameters",
+            Map.of("cluster", "local", "project", "shop", "name", "orders"));
+    String digest = owner.post("/tickets?dryRun=true", request).ok().at("/plan/digest").asText();
+    owner.post("/tickets?reviewed=" + digest, request).ok();
+
+    assertProblem(
+        owner.post("/tickets?reviewed=other", request), Reason.STALE, "since the preview");
+  }
 }

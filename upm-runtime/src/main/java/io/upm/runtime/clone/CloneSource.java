@@ -5,13 +5,13 @@ import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
 import io.upm.api.CloneStatus;
 import io.upm.api.CloneStatus.CopiedData;
-import io.upm.api.Names;
 import io.upm.api.RestoreFromSpec;
 import io.upm.api.SetBackupSpec;
 import io.upm.api.Unit;
 import io.upm.api.UnitSet;
 import io.upm.operations.catalog.CatalogCodec;
 import io.upm.operations.catalog.StoredSet;
+import io.upm.operations.planner.CloneObstacle;
 import io.upm.runtime.engine.Engine;
 import io.upm.runtime.snapshot.SnapshotSupport;
 import io.upm.spi.action.ActionDescriptor;
@@ -75,11 +75,7 @@ record CloneSource(
         && !engine.actionParameters(restoreAction().get()).contains(ClonedServer.MASK)) {
       return Optional.of("The plugin for %s can't mask data.".formatted(engineName));
     }
-    return Optional.ofNullable(
-            set.getMetadata().getAnnotations().get(Names.ANNOTATION_WRITES_MOVED_TO))
-        .map(writer ->
-            "%s is read-only in an online upgrade, and may lack commits. Clone %s instead."
-                .formatted(name(), writer));
+    return CloneObstacle.ofMovedWrites(set);
   }
 
   /** Returns the Backups in the set's own store. */

@@ -50,6 +50,7 @@ import io.upm.runtime.topology.TopologyObjects;
 import io.upm.runtime.validation.SecretRules;
 import io.upm.spi.Problem;
 import io.upm.spi.engine.EngineVersion;
+import io.upm.spi.engine.PeerServers;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -482,8 +483,26 @@ public final class UnitSetReconciler implements Reconciler<UnitSet> {
   }
 
   private List<UnitSet> setsOfCluster(ObservedSet view, Engine engine) {
-    return GroupMembership.of(view.set(), engine).map(this::setsOfGroup).orElse(List.of()).stream()
-        .map(GroupMembership::set)
+    UnitSet own = view.set();
+    var served = new PeerServers(engine.descriptor().engine(), own.getMetadata().getName());
+    // A set that uses this one as its servers, such as its controllers, backs up their data too.
+    Stream<UnitSet> users =
+        Objects.requireNonNull(sets)
+            .list(
+                own.getMetadata().getNamespace(),
+                set ->
+                    set.getSpec() != null
+                        && set.getSpec().type().equals(own.getSpec().type())
+                        && !set.getSpec().env().isEmpty())
+            .filter(set ->
+                engine
+                    .peerServers(GroupMembership.variablesOf(set))
+                    .filter(served::equals)
+                    .isPresent());
+    return Stream.concat(
+            GroupMembership.of(own, engine).map(this::setsOfGroup).orElse(List.of()).stream()
+                .map(GroupMembership::set),
+            users)
         .toList();
   }
 

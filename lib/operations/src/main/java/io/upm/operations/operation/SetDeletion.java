@@ -70,6 +70,14 @@ public record SetDeletion(
               .formatted(cause, name, set.getMetadata().getNamespace()),
           cause + " Finish or abort the import first.");
     }
+    if (set.getMetadata().getAnnotations().containsKey(Names.ANNOTATION_WRITES_MOVED_TO)) {
+      throw ViewException.remediedBy(
+          "finish-upgrade",
+          "UnitSet %s is in an online upgrade, and its copy takes the writes. Finish or cancel that first."
+              .formatted(name),
+          "To finish it, run: upm upgrade %s --finish -n %s"
+              .formatted(name, set.getMetadata().getNamespace()));
+    }
     if (spec.refusesDeletion()) {
       throw ViewException.remediedBy(
           "deletion-protection",

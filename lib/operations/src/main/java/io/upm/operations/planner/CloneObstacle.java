@@ -4,6 +4,7 @@ import io.upm.api.Backup;
 import io.upm.api.CloneSpec;
 import io.upm.api.ConditionTypes;
 import io.upm.api.Conditions;
+import io.upm.api.Names;
 import io.upm.api.UnitSet;
 import io.upm.operations.NamespaceReader;
 import io.upm.operations.catalog.CatalogCodec;
@@ -66,6 +67,23 @@ public record CloneObstacle(String field, String message) {
                 "until",
                 "%s is hibernated, and its archived logs end before %s. Choose a time before its last commit, or the present to get all that is archived."
                     .formatted(source.getMetadata().getName(), since)));
+  }
+
+  /** Without scheduled backups, the present state comes from a new snapshot or backup. */
+  static Optional<String> ofStoppedSource(UnitSet source) {
+    return Optional.of(
+            "%s is hibernated, and has no scheduled backups to copy. Start it first."
+                .formatted(source.getMetadata().getName()))
+        .filter(_ -> source.getSpec().hibernate() && source.getSpec().backup() == null);
+  }
+
+  /** After the cutover of an online upgrade, only the copy is sure to have all commits. */
+  public static Optional<String> ofMovedWrites(UnitSet source) {
+    return Optional.ofNullable(
+            source.getMetadata().getAnnotations().get(Names.ANNOTATION_WRITES_MOVED_TO))
+        .map(writer ->
+            "%s is read-only in an online upgrade, and may lack commits. Clone %s instead."
+                .formatted(source.getMetadata().getName(), writer));
   }
 
   /** Returns the test for {@link #find} that asks the API server. */

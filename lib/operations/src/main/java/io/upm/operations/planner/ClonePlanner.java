@@ -71,8 +71,17 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
     requireFreeName(name, existing);
     existing.map(ObjectWrite::delete).ifPresent(plan::write);
     if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
-      requireSource(
-          cluster.require(UnitSet.class, spec.unitSet()), spec.until(), spec.backup(), spec.via());
+      UnitSet source = cluster.require(UnitSet.class, spec.unitSet());
+      requireSource(source, spec.until(), spec.backup(), spec.via());
+      if (spec.backup() == null) {
+        CloneObstacle.ofStoppedSource(source)
+            .ifPresent(cause -> {
+              throw ViewException.remediedBy(
+                  "start",
+                  cause,
+                  "Run: upm start %s -n %s".formatted(spec.unitSet(), cluster.namespace()));
+            });
+      }
       if (spec.mask() == null && new CloneLookup(cluster).findMasked(spec.unitSet()).isEmpty()) {
         plan.risk(
             Risk.Kind.WIDENS_ACCESS,
@@ -93,6 +102,10 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
       @Nullable String until,
       @Nullable String backup,
       CloneSpec.@Nullable Method via) {
+    CloneObstacle.ofMovedWrites(source)
+        .ifPresent(cause -> {
+          throw new ViewException(ViewException.Kind.REFUSED, cause);
+        });
     CloneObstacle.find(source, until, backup, via, CloneObstacle.backupsIn(cluster, source))
         .or(() ->
             Optional.ofNullable(until)
@@ -136,11 +149,16 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
           "Clone %s has had unmasked data, so it can't get a script. Create another clone."
               .formatted(name));
     }
-    if (until.isPresent() && !clone.crossesNamespaces()) {
+    if (!clone.crossesNamespaces()) {
       cluster
           .find(UnitSet.class, clone.getSpec().unitSet())
-          .ifPresent(source ->
-              requireSource(source, until.get(), /* backup= */ null, clone.getSpec().via()));
+          .ifPresent(source -> {
+            requireSource(source, until.orElse(null), /* backup= */ null, clone.getSpec().via());
+            CloneObstacle.ofStoppedSource(source)
+                .ifPresent(cause -> {
+                  throw new ViewException(ViewException.Kind.REFUSED, cause);
+                });
+          });
     }
     ObjectNode patch = patch(clone);
     ObjectNode spec =

@@ -178,10 +178,15 @@ public record OnlineUpgradePlanner(SetPlanner sets) {
           "%s still takes the writes with its previous version. Cut over first, or cancel the upgrade."
               .formatted(name()));
     }
-    return stage(upgrade, Stage.FINISH)
+    return stage(upgrade, Stage.FINISH);
+  }
+
+  /** Plans the finish for a client that goes on to {@link #upgradeSet} without asking again. */
+  public OperationPlan finishAtOnce() {
+    return finish()
         .warn(
             "This ends the way back. %s is upgraded while %s takes the writes. They then pause once more, and return to %1$s."
-                .formatted(name(), upgrade.copyName()));
+                .formatted(name(), requireRunning().copyName()));
   }
 
   /** Plans the change of the set's own version, once the Upgrade asks for it. */

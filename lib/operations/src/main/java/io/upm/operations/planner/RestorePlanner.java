@@ -400,11 +400,15 @@ public final class RestorePlanner {
       plan.warn("The new set lacks %s.".formatted(rows.describe()));
       return;
     }
+    String cause =
+        "The copy would lack %s. To keep them, %s and take a new backup. To restore without them, "
+            .formatted(rows.describe(), rows.kind().remedy());
     throw new ViewException(
         ViewException.Kind.REFUSED,
-        ("The copy would lack %s. To keep them, %s and take a new backup."
-                + " To restore without them, add --omit %s, or annotate the original with %s=%s.")
-            .formatted(rows.describe(), rows.kind().remedy(), kind, Names.ANNOTATION_OMIT, kind));
+        cause
+            + "add --omit %s, or annotate the original with %s=%1$s."
+                .formatted(kind, Names.ANNOTATION_OMIT),
+        cause + "add %s to the field omit.".formatted(kind));
   }
 
   private boolean mayOmit(String kind) {

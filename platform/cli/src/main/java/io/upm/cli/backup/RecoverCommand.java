@@ -302,7 +302,7 @@ public final class RecoverCommand extends BaseCommand {
     confirmation.requireYes("Recover it?");
     Recovery created = runner.create(planned.plan(), Recovery.class);
     String started =
-        "Recovery %1$s has started, and continues if this command ends. To cancel it, run: kubectl delete recovery %1$s -n %2$s"
+        "Recovery %1$s has started, and continues if this command ends. To cancel it, run: upm recovery %1$s --cancel -n %2$s"
             .formatted(created.getMetadata().getName(), runner.cluster().namespace());
     if (!waiting.waits()) {
       print(runner, created, List.of(started));

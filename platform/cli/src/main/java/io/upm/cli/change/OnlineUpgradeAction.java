@@ -190,7 +190,7 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   void finish() throws InterruptedException {
     Upgrade upgrade = planner().requireRunning();
     if (upgrade.getSpec().stage() != Stage.FINISH || upgrade.hasFailedAttempt()) {
-      OperationPlan plan = planner().finish();
+      OperationPlan plan = planner().finishAtOnce();
       change.runner().confirm("Finish the upgrade of %s?".formatted(name), plan);
       change.runner().run(plan);
     }

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * instead.
  */
 public final class ChangeExecutor {
+  /** Ends the review of a change that was shown as a request for a ticket. */
+  private static final String NEEDS_TICKET = "-ticket";
+
   private final AuditTrail audit;
   private volatile ChangeApprovals approvals = (_, _) -> Optional.empty();
 
@@ -52,16 +55,15 @@ public final class ChangeExecutor {
       return preview(call, request, change);
     }
     ChangePreview preview = check(change);
-    if (call.query("reviewed")
-        .filter(review -> !review.equals(reviewOf(call, change, preview)))
+    Optional<String> reviewed = call.query("reviewed");
+    if (reviewed
+        .filter(review -> !review.replace(NEEDS_TICKET, "").equals(reviewOf(call, change, preview)))
         .isPresent()) {
-      audit.refuse(
-          change.cluster().caller(),
-          intent(change, preview.diff()),
-          new ApiProblem(
-              ApiProblem.Reason.STALE,
-              "%s, or an object of it, was changed, deleted or recreated since the review, so nothing was changed. Review the change again."
-                  .formatted(change.object())));
+      refuseAsStale(
+          change,
+          preview,
+          "%s, or an object of it, was changed, deleted or recreated since the review"
+              .formatted(change.object()));
     }
     requireAllowed(change, preview, call.query("confirm"));
     return approvals
@@ -77,7 +79,23 @@ public final class ChangeExecutor {
           return ApiReply.accepted(
               report.withApproval(diversion.needs(), diversion.createTicket(call)));
         })
-        .orElseGet(() -> apply(change, preview, pinned));
+        .orElseGet(() -> {
+          if (reviewed.filter(review -> review.endsWith(NEEDS_TICKET)).isPresent()) {
+            refuseAsStale(
+                change,
+                preview,
+                "Unlike at its review, this change needs no ticket and would run at once");
+          }
+          return apply(change, preview, pinned);
+        });
+  }
+
+  private void refuseAsStale(PlannedChange change, ChangePreview preview, String cause) {
+    audit.refuse(
+        change.cluster().caller(),
+        intent(change, preview.diff()),
+        new ApiProblem(
+            ApiProblem.Reason.STALE, cause + ", so nothing was changed. Review the change again."));
   }
 
   /** Describes the patches as they were sent, because the user has not seen the current state. */
@@ -108,28 +126,28 @@ public final class ChangeExecutor {
   /** Returns what a change would do, and which approvals it would need. */
   ApiReply preview(ApiCall call, ChangeRequest request, PlannedChange change) {
     ChangePreview preview = ChangePreview.of(change);
+    Optional<JsonNode> needs =
+        preview.managedBy().isPresent() ? Optional.empty() : needsOf(request, change);
+    String review = reviewOf(call, change, preview) + (needs.isPresent() ? NEEDS_TICKET : "");
     ChangeReport report =
         ChangeReport.of(
             "planned",
             change,
             preview,
             preview.forecast(),
-            new ChangeReport.Receipt(reviewOf(call, change, preview), null, null));
-    if (preview.managedBy().isPresent()) {
-      return ApiReply.ok(report);
-    }
+            new ChangeReport.Receipt(review, null, null));
+    return ApiReply.ok(needs.map(approval -> report.withApproval(approval, null)).orElse(report));
+  }
+
+  private Optional<JsonNode> needsOf(ChangeRequest request, PlannedChange change) {
     try {
-      return ApiReply.ok(
-          approvals
-              .divert(request, change)
-              .map(diversion -> report.withApproval(diversion.needs(), null))
-              .orElse(report));
+      return approvals.divert(request, change).map(ChangeApprovals.Diversion::needs);
     } catch (ApiProblem problem) {
       // A preview works without the store. The change itself is refused then.
       if (problem.reason() != ApiProblem.Reason.STORE_UNAVAILABLE) {
         throw problem;
       }
-      return ApiReply.ok(report);
+      return Optional.empty();
     }
   }
 

@@ -91,7 +91,15 @@ public record ProjectRoutes(ClusterFleet fleet) {
     String name = ResourcePath.newName(call.fields("name"), "name", Names.MAX_NAME_LENGTH);
     ObjectNode manifest = ResourcePath.of(Project.class).manifest("", name);
     manifest.putObject("spec");
-    return new PlannedChange(fleet.of(call), "project.create", "", name)
+    UserCluster cluster = fleet.of(call);
+    var change = new PlannedChange(cluster, "project.create", "", name);
+    List<String> roles = RoleBindingRoutes.describeRolesIn(cluster, name);
+    if (!roles.isEmpty()) {
+      change.warn(
+          "Namespace %s exists already, and keeps these roles: %s. Revoke those that are not meant for the new project."
+              .formatted(name, String.join(", ", roles)));
+    }
+    return change
         .describe(
             "Create project %s with its namespace.".formatted(name), ShellCommand.applyManifest())
         .write(ClusterWrite.create(Project.class, manifest))

@@ -164,6 +164,14 @@ public record RoleBindingRoutes(
     return Optional.of(counts);
   }
 
+  /** Returns the roles in a namespace, if the caller may see them. They outlast its project. */
+  static List<String> describeRolesIn(UserCluster cluster, String namespace) {
+    return visible(cluster, Optional.of(namespace)).stream()
+        .map(item -> "%s for %s %s".formatted(item.role(), item.subjectKind(), item.subject()))
+        .sorted()
+        .toList();
+  }
+
   private static List<BindingItem> visible(UserCluster cluster, Optional<String> project) {
     if (project.isEmpty() && cluster.may(HubPermission.GRANT_ROLES, "")) {
       return Stream.concat(

@@ -82,6 +82,14 @@ record RuleMatches(List<String> projects, int total, List<String> warnings) {
             "%s is no operation of UPM or of an installed plugin, so it matches no change."
                 ::formatted)
         .forEach(warnings::add);
+    if (!rule.projects().isEmpty() || !rule.projectLabels().isEmpty()) {
+      rule.actions().stream()
+          .filter(pattern -> pattern.startsWith("plugin") || pattern.equals("project.create"))
+          .map(
+              "%s belongs to no project, so a rule with projects or their labels never matches it."
+                  ::formatted)
+          .forEach(warnings::add);
+    }
     missingApprovers(rule, existing.accounts()).ifPresent(warnings::add);
     return new RuleMatches(
         matched.stream().sorted().limit(MAX_LISTED).toList(), matched.size(), warnings);

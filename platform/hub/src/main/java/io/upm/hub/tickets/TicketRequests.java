@@ -69,7 +69,11 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
 
   /** Returns the new ticket's number. */
   long create(ApiCall call) {
-    return start(readRequest(call), Details.read(fieldsOf(call)), call.query("confirm"));
+    return start(
+        readRequest(call),
+        Details.read(fieldsOf(call)),
+        call.query("confirm"),
+        call.query("reviewed"));
   }
 
   @Override
@@ -123,7 +127,11 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
 
           @Override
           public long createTicket(ApiCall call) {
-            return start(run, Details.ofQuery(call), call.query("confirm"));
+            return start(
+                run,
+                Details.ofQuery(call),
+                call.query("confirm"),
+                /* reviewedDigest= */ Optional.empty());
           }
         });
   }
@@ -180,12 +188,21 @@ record TicketRequests(FleetServices services, Runs runs, TicketHistory history)
     return ShortText.cut(ShortText.oneLine(ShortText.masked(text)), MAX_TITLE_LENGTH);
   }
 
-  private long start(RunRequest request, Details details, Optional<String> confirmed) {
+  private long start(
+      RunRequest request,
+      Details details,
+      Optional<String> confirmed,
+      Optional<String> reviewedDigest) {
     if (details.emergency() && details.reason().isEmpty()) {
       throw ApiProblem.invalid(
           "reason", "An emergency change needs a reason, which its reviewer will read.");
     }
     RunPlan plan = planAuditingDenial(request);
+    if (reviewedDigest.filter(digest -> !digest.equals(plan.digest())).isPresent()) {
+      throw new ApiProblem(
+          Reason.STALE,
+          "The workflow or one of its objects has changed since the preview, so no ticket was created. Read the new plan.");
+    }
     Optional.ofNullable(plan.confirmation())
         .ifPresent(expected -> ChangeExecutor.requireConfirmation(expected, confirmed));
     TicketAccess access = TicketAccess.forTicket(services);

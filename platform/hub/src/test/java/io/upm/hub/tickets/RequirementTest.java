@@ -95,14 +95,26 @@ class RequirementTest {
   @Test
   void refusesRulesThatWouldSilentlyDoNothing() {
     Map.of(
-            "{'approvals':0}", "approvals",
-            "{'approvals':11}", "approvals",
-            "{'approvals':1,'actions':['restart']}", "actions",
-            "{'approvals':1,'actions':['unitsets.delete']}", "actions",
-            "{'approvals':1,'actions':['unitset.chnage']}", "actions",
-            "{'approvals':1,'project':'shop'}", "project",
-            "{'approvals':1,'projectLabels':{'env':'a b'}}", "projectLabels.env",
-            "{'approvals':1,'group':'approved:shop'}", "group")
+            "{'approvals':0}",
+            "approvals",
+            "{'approvals':11}",
+            "approvals",
+            "{'approvals':1,'actions':['restart']}",
+            "actions",
+            "{'approvals':1,'actions':['unitsets.delete']}",
+            "actions",
+            "{'approvals':1,'actions':['unitset.chnage']}",
+            "actions",
+            "{'approvals':1,'actions':['switchover.promot']}",
+            "actions",
+            "{'approvals':1,'actions':['move.start']}",
+            "actions",
+            "{'approvals':1,'project':'shop'}",
+            "project",
+            "{'approvals':1,'projectLabels':{'env':'a b'}}",
+            "projectLabels.env",
+            "{'approvals':1,'group':'approved:shop'}",
+            "group")
         .forEach((spec, field) ->
             assertThatThrownBy(() -> TicketSamples.rule("r", spec))
                 .hasMessageStartingWith(field + ":"));
@@ -123,8 +135,9 @@ class RequirementTest {
     }
     assertThat(actions)
         .contains("unitset.change", "role.grant")
-        .allSatisfy(
-            one -> TicketSamples.rule("r", "{'approvals':1,'actions':['%s']}".formatted(one)));
+        .allSatisfy(one ->
+            TicketSamples.rule(
+                "r", "{'approvals':1,'actions':['%s']}".formatted(one.replaceFirst("\\.$", ".*"))));
   }
 
   @Test

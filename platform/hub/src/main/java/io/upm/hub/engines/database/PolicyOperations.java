@@ -85,7 +85,7 @@ record PolicyOperations(RequestedSet set) {
         new OperationForm()
             .text("schedule", "When it opens, as a cron schedule such as 0 2 * * SUN.")
             .text("duration", "How long it stays open, such as 90m or 4h.")
-            .text("timeZone", "Such as Europe/Berlin. Defaults to UTC.");
+            .text("timeZone", "Such as Europe/Berlin or UTC. A new window uses UTC by default.");
     List<String> names = List.of(form.names());
     return ofSpecField(
         "maintenance-window",

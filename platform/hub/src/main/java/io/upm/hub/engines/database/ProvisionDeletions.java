@@ -5,21 +5,11 @@ import static io.upm.hub.engines.database.ProvisionRoutes.editable;
 import static io.upm.hub.engines.database.ProvisionRoutes.inEngine;
 import static io.upm.hub.engines.database.ProvisionRoutes.requireNotDeleted;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
-import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.CustomResource;
-import io.upm.api.BindingStatus;
-import io.upm.api.ConditionTypes;
-import io.upm.api.Conditions;
-import io.upm.api.Database;
-import io.upm.api.DatabaseSpec;
 import io.upm.api.DatabaseUser;
-import io.upm.api.DatabaseUserSpec;
 import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
@@ -28,31 +18,17 @@ import io.upm.api.ProvisionStatus;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
-import io.upm.hub.api.ApiReply;
-import io.upm.hub.api.HubJson;
-import io.upm.hub.api.HubPermission;
-import io.upm.hub.api.ObjectVersion;
-import io.upm.hub.api.RequestFields;
 import io.upm.hub.engines.set.RequestedSet;
-import io.upm.hub.fleet.ClusterRoutes;
 import io.upm.hub.fleet.ClusterWrite;
-import io.upm.hub.fleet.EditedObject;
 import io.upm.hub.fleet.PlannedChange;
-import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
-import io.upm.operations.operation.DeclaredName;
 import io.upm.operations.operation.Patches;
 import io.upm.operations.planner.LeftoverDeclarations;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Plans the deletion of declared databases and users, with or without a drop in the engine. */
 record ProvisionDeletions(RequestedSet.Finder sets) {
@@ -203,5 +179,4 @@ record ProvisionDeletions(RequestedSet.Finder sets) {
             ? " An account with this name and another host stays, but its clients may have to reconnect."
             : "");
   }
-
 }

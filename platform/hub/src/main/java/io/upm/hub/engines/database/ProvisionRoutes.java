@@ -2,7 +2,6 @@ package io.upm.hub.engines.database;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -15,12 +14,10 @@ import io.upm.api.Database;
 import io.upm.api.DatabaseSpec;
 import io.upm.api.DatabaseUser;
 import io.upm.api.DatabaseUserSpec;
-import io.upm.api.EngineSpec;
 import io.upm.api.Names;
 import io.upm.api.Owners;
 import io.upm.api.ProvisionSpec;
 import io.upm.api.ProvisionStatus;
-import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
 import io.upm.hub.api.ApiProblem;
 import io.upm.hub.api.ApiReply;
@@ -35,12 +32,9 @@ import io.upm.hub.fleet.EditedObject;
 import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ResourcePath;
 import io.upm.hub.fleet.ShellCommand;
-import io.upm.hub.fleet.UserCluster;
 import io.upm.operations.operation.DeclaredName;
 import io.upm.operations.operation.Patches;
-import io.upm.operations.planner.LeftoverDeclarations;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,7 +73,7 @@ public record ProvisionRoutes(RequestedSet.Finder sets) {
       boolean deleting) {}
 
   public void addTo(ClusterRoutes routes) {
-var deletions = new ProvisionDeletions(sets);
+    var deletions = new ProvisionDeletions(sets);
     routes.get(
         DATABASES,
         call ->
@@ -327,8 +321,7 @@ var deletions = new ProvisionDeletions(sets);
             ShellCommand.patch("databaseuser", call.path("id"), patch).in(set.project()));
   }
 
-  static void requireNotDeleted(
-      CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
+  static void requireNotDeleted(CustomResource<? extends ProvisionSpec, ProvisionStatus> object) {
     if (object.isMarkedForDeletion()) {
       throw ApiProblem.conflict("%s is being deleted already.".formatted(inEngine(object)));
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.upm.api.Clone;
 import io.upm.api.EngineSpec;
+import io.upm.api.Names;
 import io.upm.api.ProxySpec;
 import io.upm.api.UnitSet;
 import io.upm.hub.api.ApiCall;
@@ -59,6 +60,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
       @Nullable String managedBy,
       @Nullable String proxyOf,
       @Nullable String copyOf,
+      @Nullable String writesMovedTo,
       @JsonUnwrapped CloneSupport cloning,
       @Nullable CloneItem asClone,
       boolean staging,
@@ -111,13 +113,20 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
     UnitSetRow row = UnitSetRow.of(cluster.cluster(), set);
     Optional<EngineSpec> engine = new RequestedSet(cluster, set, sets.engines()).engine();
     Optional<ClonedSet> cloned = ClonedSet.of(cluster, set);
+    String writesMovedTo = set.getMetadata().getAnnotations().get(Names.ANNOTATION_WRITES_MOVED_TO);
+    Optional<Snapshot> writer =
+        Optional.ofNullable(writesMovedTo)
+            .map(copy -> statuses.snapshot(cluster, project, copy))
+            .filter(Snapshot::found);
     return ApiReply.ok(
         new Detail(
             RequestedSet.edited(cluster, set).etag(),
             SetStatusReader.switchover(snapshot, Instant.now())
                 .map(wait -> row.changing(wait.message()))
                 .orElse(row),
-            SetStatusReader.writable(snapshot, status),
+            SetStatusReader.writable(
+                writer.orElse(snapshot),
+                writer.map(copy -> statuses.status(cluster, copy)).orElse(status)),
             status,
             RequestedSet.visibleSpec(cluster, set),
             engine
@@ -128,6 +137,7 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
             GitOpsTools.managing(json).orElse(null),
             SetEdit.databaseOf(set).orElse(null),
             UpgradeCopy.of(cluster, set).map(UpgradeCopy::original).orElse(null),
+            writesMovedTo,
             CloneSupport.of(engine),
             cloned.flatMap(ClonedSet::owner).map(CloneItem::of).orElse(null),
             cloned.filter(ClonedSet::isStaging).isPresent(),
