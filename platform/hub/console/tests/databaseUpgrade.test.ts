@@ -19,11 +19,11 @@ async function reviewUpgrade(locale: string, labels: { upgrade: string; version:
       await opened.route('**/upgrade-check', (route) =>
         route.request().method() === 'GET' ? route.fulfill({ json: { check } }) : route.continue(),
       );
-      await opened.route('**/orders/operations', (route) =>
-        route.request().method() === 'POST'
-          ? route.continue({ url: `${route.request().url()}?dryRun=true` })
-          : route.continue(),
-      );
+      await opened.route(/\/orders\/operations(\?|$)/, (route) => {
+        const url = new URL(route.request().url());
+        if (route.request().method() === 'POST') url.searchParams.set('dryRun', 'true');
+        return route.continue({ url: url.href });
+      });
     },
   });
   const dialog = page.getByRole('dialog');

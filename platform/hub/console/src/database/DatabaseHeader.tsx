@@ -87,7 +87,7 @@ export function DatabaseHeader({ tab }: { tab: string }) {
             {detail.writesMovedTo && (
               <span>
                 {t('upgrade.writesMovedTo')}{' '}
-                <Link to={databasePath({ ...path, name: detail.writesMovedTo }, tab === 'activity' ? tab : undefined)}>
+                <Link to={databasePath({ ...path, name: detail.writesMovedTo }, ...(tab === 'activity' ? [tab] : []))}>
                   {detail.writesMovedTo}
                 </Link>
               </span>

@@ -13,6 +13,7 @@ import { StoreFields } from '../shared/BackupStoreDialog';
 import { useEditForm } from '../shared/edit';
 import { NamesakeField } from '../shared/NamesakeField';
 import { latestStateAfter } from '../shared/namesakes';
+import { useOmissions } from '../shared/useOmissions';
 
 interface Props {
   path: { cluster: string; project: string };
@@ -30,6 +31,7 @@ export function EditStoreDialog({ path, store, onClose }: Omit<Props, 'store'> &
     accessKey: '',
     secretKey: '',
     caCertificate: '',
+    encryptionKeySaved: false,
   }));
   return (
     <ChangeDialog
@@ -43,6 +45,9 @@ export function EditStoreDialog({ path, store, onClose }: Omit<Props, 'store'> &
         <StoreFields bind={bind} keysHelp={t('store.keepKeys')} />
       </div>
       <TextField {...bind('caCertificate')} label={t('store.ca')} help={t('store.keepCa')} rows={2} />
+      {store.encrypted && (
+        <CheckField {...bind('encryptionKeySaved')} label={t('store.keySaved')} help={t('store.keySavedHelp')} />
+      )}
     </ChangeDialog>
   );
 }
@@ -58,6 +63,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     { staleTime: Infinity, gcTime: 0 },
   );
   const { values, bind, update } = useForm({ from: '', database: '', name: '', until: '', continueBackups: true });
+  const omissions = useOmissions();
   const sets = content.data?.items ?? [];
   const source =
     sets.find((set) => set.path === values.from) ??
@@ -74,6 +80,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
     name: optional(values.name) ?? originalName,
     // A time selects the database that had the name then.
     ...(until ? { until } : latestStateAfter(backup)),
+    omit: omissions.omit,
     continueBackups: values.continueBackups,
   };
   return (
@@ -107,6 +114,7 @@ export function BucketRestoreDialog({ path, store, onClose }: Props) {
             {source?.pointInTime && (
               <TextField {...bind('until')} label={t('deleted.until')} help={t('store.untilHelp')} />
             )}
+            {omissions.field}
             <CheckField {...bind('continueBackups')} label={t('deleted.continueBackups')} />
           </>
         )}

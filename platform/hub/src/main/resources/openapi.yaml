@@ -1465,6 +1465,9 @@ paths:
         - {$ref: '#/components/parameters/cluster'}
         - {$ref: '#/components/parameters/project'}
         - {$ref: '#/components/parameters/name'}
+        - {name: primary, in: query, description: Asks only whether this unit has become the primary., schema: {type: string}}
+        - {name: epoch, in: query, description: The topology's epoch when that was requested. It has failed if a later epoch has settled on another primary., schema: {type: integer}}
+        - {name: fenced, in: query, description: Asks only whether this unit has been fenced., schema: {type: string}}
       responses:
         '200':
           description: The request succeeded.
@@ -2804,6 +2807,7 @@ components:
         accessKey: {type: string}
         secretKey: {type: string, format: password}
         caCertificate: {type: string}
+        encryptionKeySaved: {type: boolean, description: Records that you have a copy of its encryption keys outside the cluster.}
       additionalProperties: false
     StoredSetList:
       type: object

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.upm.api.Names;
 import io.upm.hub.api.ApiProblem.Reason;
 import io.upm.hub.recorded.RecordedHub;
+import io.upm.operations.backup.EncryptionKeyIds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -164,6 +167,32 @@ abstract class NameApiCases extends WithTickets {
     assertThat(owner.patch(store, json("{'prefix':''}")).ok().path("warnings").toString())
         .contains("The hub can't read the bucket");
     assertThat(stored("shop/backupstores/vault").path("spec").has("prefix")).isFalse();
+  }
+
+  @Test
+  void aStoreWithoutASecretGetsKeysAndASavedKeyIsRecordedLater() {
+    String store = SHOP + "/backup-stores/later";
+    owner
+        .post(
+            SHOP + "/backup-stores",
+            json(
+                "{'name':'later','bucket':'backups','endpoint':'https://store.invalid','encryption':'none'}"))
+        .ok();
+
+    owner.patch(store, json("{'accessKey':'valid','secretKey':'new'}")).ok();
+
+    assertHas(stored("shop/backupstores/later"), "{'spec':{'secretRef':{'name':'later-store'}}}");
+    String key =
+        Base64.getEncoder()
+            .encodeToString("0123456789abcdefghijklmnopqrstuv".getBytes(StandardCharsets.UTF_8));
+    patch("shop/secrets/later-store", "{'stringData':{'encryptionKey':'%s'}}".formatted(key));
+    owner.patch(store, json("{'encryptionKeySaved':true}")).ok();
+    assertThat(
+            stored("shop/secrets/later-store")
+                .at("/metadata/annotations")
+                .path(Names.ANNOTATION_SAVED_KEYS)
+                .asText())
+        .isEqualTo(EncryptionKeyIds.idOf(key).orElseThrow());
   }
 
   @Test

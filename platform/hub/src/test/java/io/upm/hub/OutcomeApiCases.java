@@ -41,6 +41,33 @@ abstract class OutcomeApiCases extends OnRecordedHub {
     assertHas(admin.get("/audit/verify").ok(), "{'intact':true}");
   }
 
+  @ParameterizedTest
+  @CsvSource({"orders-2, succeeded", "orders-1, running"})
+  void aSwitchoverSucceedsExactlyWhenItsUnitIsThePrimary(String primary, String outcome) {
+    JsonNode change =
+        operator
+            .post(
+                ORDERS + "/operations",
+                json("{'operation':'switchover','parameters':{'to':'orders-2'}}"))
+            .ok();
+    String topology = "shop/postgresreplications/orders";
+
+    patch("shop/units/orders-0/status", "{'status':{'observedGeneration':0}}");
+    patch(
+        topology + "/status",
+        "{'status':{'source':'%s','observedGeneration':%s}}"
+            .formatted(primary, stored(topology).at("/metadata/generation")));
+
+    eventually(() -> {
+      assertHas(
+          operator.get(ORDERS + "/rollout?primary=orders-2").ok(),
+          "{'done':%s}".formatted(outcome.equals("succeeded")));
+      assertHas(
+          operator.get("/me/changes/" + change.path("id")).ok(),
+          "{'state':'%s'}".formatted(outcome));
+    });
+  }
+
   @Test
   void aChangeThatWaitsForTheMaintenanceWindowSucceedsOnlyInIt() {
     JsonNode change =

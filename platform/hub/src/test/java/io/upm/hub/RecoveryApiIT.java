@@ -66,16 +66,15 @@ class RecoveryApiIT extends WithFreshRecording {
     @Test
     void aTicketDoesNotRepeatARecoveryThatAColleagueHasRunMeanwhile() {
       saveRule("restores", "{'approvals':1,'actions':['unitset.restore']}");
-      var request = Map.of("database", "shop", "until", accident("912").path("time").asText());
+      String time = accident("912").path("time").asText();
+      var request = Map.of("database", "shop", "until", time);
       long first = ticketOf(owner.post(RECOVERIES, request));
       long second = ticketOf(owner.post(RECOVERIES, request));
       awaitState(second, "awaitingApproval");
       decide(admin, first, "approve").ok();
       eventually(() -> assertThat(viewer.get(RECOVERIES).items()).hasSize(5));
       String name =
-          one(viewer.get(RECOVERIES).ok().path("items"), "until", request.get("until"))
-              .path("name")
-              .asText();
+          one(viewer.get(RECOVERIES).ok().path("items"), "until", time).path("name").asText();
       patch(
           "shop/recoveries/%s/status".formatted(name),
           "{'status':%s}".formatted(stored("shop/recoveries/orders-done").path("status")));

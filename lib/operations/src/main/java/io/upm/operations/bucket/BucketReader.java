@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 
 /**
  * Lists and deletes folders, and reads small objects in a BackupStore's bucket. A client does that
@@ -188,7 +189,13 @@ public final class BucketReader implements AutoCloseable {
         return explained;
       }
       if (cause instanceof StoreUnreachableException) {
-        return failure(String.valueOf(cause.getMessage()));
+        String message = String.valueOf(cause.getMessage());
+        return cause.getCause() instanceof SSLException
+            ? failure(message)
+            : ViewException.withCommand(
+                ViewException.Kind.REFUSED,
+                message,
+                "If only the cluster can reach it, forward a local port to it, and pass that URL with --endpoint.");
       }
       Optional<StoreError> error = client.errorIn(cause);
       if (error.isPresent()) {

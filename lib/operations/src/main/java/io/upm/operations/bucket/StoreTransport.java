@@ -58,9 +58,7 @@ final class StoreTransport implements AutoCloseable {
       return cause instanceof SSLException
           ? "the TLS connection to %s failed (%s). If it has a private CA, put that into the store's Secret as ca.crt."
               .formatted(server, cause.getMessage())
-          : ("the object store at %s can't be reached from this machine. If only the cluster can"
-                  + " reach it, forward a local port to it, and pass that URL with --endpoint.")
-              .formatted(server);
+          : "the object store at %s can't be reached.".formatted(server);
     }
   }
 

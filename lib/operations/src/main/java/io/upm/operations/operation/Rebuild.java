@@ -118,6 +118,8 @@ public final class Rebuild {
                 ViewException.Kind.REFUSED,
                 ("%s can't be rebuilt: no other unit of %s is ready or accepts writes. If"
                         + " you know which unit has the data, specify it with --from")
-                    .formatted(unit, topology.getMetadata().getName())));
+                    .formatted(unit, topology.getMetadata().getName()),
+                "%s can't be rebuilt, because no other unit is ready or accepts writes. If you know which unit has the data, choose it as the unit to copy from."
+                    .formatted(unit)));
   }
 }

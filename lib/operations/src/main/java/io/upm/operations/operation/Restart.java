@@ -168,7 +168,9 @@ public final class Restart {
           ("a PVC of %s is being deleted, so a restart would lose the volume. To see"
                       + " how to keep it, run:")
                   .formatted(unit.getMetadata().getName())
-              + " upm status %s -n %s".formatted(set, target.namespace()));
+              + " upm status %s -n %s".formatted(set, target.namespace()),
+          "A PVC of %s is being deleted, so a restart would lose the volume. The status of %s says how to keep it."
+              .formatted(unit.getMetadata().getName(), set));
     }
   }
 
@@ -189,7 +191,9 @@ public final class Restart {
                       + " Restart its units")
                   .formatted(target.displayName())
               + " one by one, in this order: upm restart "
-              + String.join(", upm restart ", names));
+              + String.join(", upm restart ", names),
+          "%s has updateStrategy.type OnDelete, so UPM doesn't replace its Pods. Restart its units one by one, in this order: %s."
+              .formatted(target.displayName(), String.join(", ", names)));
     }
     int partition = target.strategy().partition();
     List<Unit> selected =

@@ -71,7 +71,9 @@ public final class StartStopProgress {
       throw new ViewException(
           ViewException.Kind.REFUSED,
           "%s has not lost any data, so --accept-data-loss doesn't apply. Run: upm start %s"
-              .formatted(target.displayName(), target.name()));
+              .formatted(target.displayName(), target.name()),
+          "%s has not lost any data. Start it without accepting a data loss."
+              .formatted(target.displayName()));
     }
     return lost;
   }

@@ -100,7 +100,9 @@ public record TopologyEdit(ArrayNode patch) {
             ViewException.Kind.REFUSED,
             "A failover has just made %s the primary. Repeat the switchover after: upm status %s -n %s --wait 5m"
                 .formatted(
-                    current, object.getMetadata().getName(), object.getMetadata().getNamespace()));
+                    current, object.getMetadata().getName(), object.getMetadata().getNamespace()),
+            "A failover has just made %s the primary. Repeat the switchover once the database is ready."
+                .formatted(current));
       }
       throw new ViewException(
           ViewException.Kind.REFUSED,

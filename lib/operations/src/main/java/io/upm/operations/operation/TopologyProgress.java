@@ -2,11 +2,14 @@ package io.upm.operations.operation;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.upm.operations.Fields;
+import io.upm.operations.Snapshot;
 import io.upm.operations.ViewException;
+import io.upm.operations.status.ServiceRows;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * Decides from a topology's status and its Services whether a command has taken effect. It does no
@@ -20,6 +23,16 @@ import java.util.Objects;
  */
 public record TopologyProgress(
     GenericKubernetesResource topology, List<String> writers, List<String> readers) {
+
+  /** Takes the Services' endpoints from a snapshot. */
+  public static TopologyProgress of(GenericKubernetesResource topology, Snapshot snapshot) {
+    Function<String, List<String>> endpoints =
+        service ->
+            ServiceRows.endpoints(
+                snapshot.slices(), Fields.text(Fields.at(topology, "status", service)));
+    return new TopologyProgress(
+        topology, endpoints.apply("readwriteService"), endpoints.apply("readonlyService"));
+  }
 
   /** Whether a node is the source and has no problem. */
   public boolean isReadySource(String name) {
@@ -111,7 +124,8 @@ public record TopologyProgress(
                   source,
                   topology.getMetadata().getName(),
                   to,
-                  topology.getMetadata().getNamespace()));
+                  topology.getMetadata().getNamespace()),
+          "A failover or another switchover has made %s the primary instead.".formatted(source));
     }
   }
 

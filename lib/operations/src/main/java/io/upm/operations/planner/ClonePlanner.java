@@ -59,16 +59,10 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
    * @throws ViewException if the name is taken, or the source doesn't exist
    */
   public OperationPlan create(String name, CloneSpec spec) {
-    if (!name.matches(Clone.NAME)) {
-      throw new ViewException(
-          ViewException.Kind.INVALID,
-          "The name \"%s\" is not allowed: use up to 50 lower-case letters, digits and dashes, starting with a letter."
-              .formatted(name));
-    }
+    Optional<Clone> existing = requireUsableName(name);
     checkInput(Optional.ofNullable(spec.mask()), Optional.ofNullable(spec.until()));
     var plan = new OperationPlan();
-    Optional<Clone> existing = cluster.find(Clone.class, name);
-    requireFreeName(name, existing);
+
     existing.map(ObjectWrite::delete).ifPresent(plan::write);
     if (spec.namespace() == null || spec.namespace().equals(cluster.namespace())) {
       UnitSet source = cluster.require(UnitSet.class, spec.unitSet());
@@ -117,7 +111,16 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
         });
   }
 
-  private void requireFreeName(String name, Optional<Clone> existing) {
+  /** Checks the name of a new clone, and returns the failed or expired one that it replaces. */
+  public Optional<Clone> requireUsableName(String name) {
+    if (!name.matches(Clone.NAME)) {
+      throw new ViewException(
+          ViewException.Kind.INVALID,
+          "The name \"%s\" is not allowed: use up to 50 lower-case letters, digits and dashes, starting with a letter."
+              .formatted(name));
+    }
+    Optional<Clone> existing = cluster.find(Clone.class, name);
+
     if (existing.filter(clone -> !CloneLookup.hasNoData(clone)).isPresent()) {
       throw ViewException.withCommand(
           ViewException.Kind.REFUSED,
@@ -132,6 +135,7 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
               .formatted(name),
           "A database with the name %s exists already.".formatted(name));
     }
+    return existing;
   }
 
   /**

@@ -408,7 +408,7 @@ public final class RestorePlanner {
         cause
             + "add --omit %s, or annotate the original with %s=%1$s."
                 .formatted(kind, Names.ANNOTATION_OMIT),
-        cause + "add %s to the field omit.".formatted(kind));
+        cause + "choose to omit %s.".formatted(kind));
   }
 
   private boolean mayOmit(String kind) {

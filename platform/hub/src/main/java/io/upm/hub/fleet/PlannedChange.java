@@ -34,6 +34,7 @@ public final class PlannedChange {
   private final List<HasMetadata> sources = new ArrayList<>();
   private final List<String> repeated = new ArrayList<>();
   private final Map<HubPermission, String> refusalsWithout = new EnumMap<>(HubPermission.class);
+  private Map<String, String> goal = Map.of();
   private String summary = "";
   private String command = "";
   private boolean mayLoseData;
@@ -264,6 +265,16 @@ public final class PlannedChange {
   public PlannedChange onStandby() {
     isOnStandby = true;
     return warn("%s/%s/%s is a standby of another set.".formatted(cluster.name(), project, object));
+  }
+
+  /** Sets the query of the route for rollouts that judges this change, instead of the whole set. */
+  public PlannedChange awaiting(Map<String, String> rolloutQuery) {
+    goal = Map.copyOf(rolloutQuery);
+    return this;
+  }
+
+  public Map<String, String> goal() {
+    return goal;
   }
 
   /** Returns the objects that have already done what this change does. */

@@ -182,14 +182,7 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
             .filter(_ -> fields.flag("encryptionKeySaved").orElse(false))
             .flatMap(EncryptionKeyIds::idOf);
     if (!keys.isEmpty()) {
-      // The Secret of a deleted store may hold the only key of its backups, so a new store never
-      // reuses it.
-      String secret =
-          Stream.iterate(1, number -> number + 1)
-              .map(number -> name + "-store" + (number == 1 ? "" : "-" + number))
-              .filter(candidate -> cluster.find(Secret.class, project, candidate).isEmpty())
-              .findFirst()
-              .orElseThrow();
+      String secret = freeSecretName(change);
       spec.putObject("secretRef").put("name", secret);
       ObjectNode manifest = ResourcePath.of(Secret.class).manifest(project, secret);
       savedKey.ifPresent(
@@ -202,6 +195,16 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
     }
     change.write(ClusterWrite.create(BackupStore.class, store));
     return new StoreCheck(buckets).addTo(change, spec, textsOf(keys));
+  }
+
+  /** The Secret of a deleted store may hold the only key of its backups, so it is never reused. */
+  private static String freeSecretName(PlannedChange change) {
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> change.object() + "-store" + (number == 1 ? "" : "-" + number))
+        .filter(
+            candidate -> change.cluster().find(Secret.class, change.project(), candidate).isEmpty())
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the fields of the spec that the request names. One that it leaves empty is null. */
@@ -305,7 +308,14 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
   private PlannedChange change(ApiCall call) {
     RequestFields fields =
         call.fields(
-            "bucket", "prefix", "endpoint", "region", "accessKey", "secretKey", "caCertificate");
+            "bucket",
+            "prefix",
+            "endpoint",
+            "region",
+            "accessKey",
+            "secretKey",
+            "caCertificate",
+            "encryptionKeySaved");
     UserCluster cluster = fleet.of(call);
     String project = call.path("project");
     String name = call.path("id");
@@ -316,15 +326,30 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
         .filter(field -> moved.path(field).asText("").equals(before.path(field).asText("")))
         .forEach(moved::remove);
     ObjectNode keys = keys(fields);
-    if (moved.isEmpty() && keys.isEmpty()) {
+    boolean isKeySaved = fields.flag("encryptionKeySaved").orElse(false);
+    if (moved.isEmpty() && keys.isEmpty() && !isKeySaved) {
       throw ApiProblem.invalid("body", "It changes nothing. Change a setting, or give new keys.");
     }
     PlannedChange change =
         new PlannedChange(cluster, "backup-store.change", project, name)
             .editing(edited(store))
             .blame("spec.", "");
-    if (!keys.isEmpty()) {
-      changeSecret(change, store, keys);
+    Optional<String> secret = store.getSpec().secretName();
+    if (isKeySaved) {
+      recordSavedKeys(
+          change,
+          secret.orElseThrow(
+              () -> ApiProblem.invalid("encryptionKeySaved", name + " has no encryption key.")));
+    }
+    if (!keys.isEmpty() && secret.isPresent()) {
+      changeSecret(change, secret.get(), keys);
+    } else if (!keys.isEmpty()) {
+      String created = freeSecretName(change);
+      change.write(
+          ClusterWrite.create(
+              Secret.class,
+              ResourcePath.of(Secret.class).manifest(project, created).set("stringData", keys)));
+      moved.putObject("secretRef").put("name", created);
     }
     if (!moved.isEmpty()) {
       changeLocation(change, moved);
@@ -333,15 +358,26 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
         .addTo(change, Patches.mergeInto(before, moved), keysAfter(change, store, keys));
   }
 
+  private static void recordSavedKeys(PlannedChange change, String secret) {
+    String ids =
+        String.join(
+            ",",
+            EncryptionKeyIds.in(change.cluster().require(Secret.class, change.project(), secret)));
+    ObjectNode patch = HubJson.object();
+    patch.withObject("/metadata/annotations").put(Names.ANNOTATION_SAVED_KEYS, ids);
+    change
+        .write(ClusterWrite.merge(Secret.class, change.project(), secret, patch))
+        .warn(
+            "Secret %s and its project can then be deleted. Without your copy of the key, no backup could be restored."
+                .formatted(secret))
+        .describe(
+            "Record that the encryption key of %s is saved outside the cluster."
+                .formatted(change.object()),
+            ShellCommand.patch("secret", secret, patch).in(change.project()));
+  }
+
   /** The Secret is changed in place, because another one would replace the Pods that mount it. */
-  private static void changeSecret(PlannedChange change, BackupStore store, ObjectNode keys) {
-    String secret =
-        store
-            .getSpec()
-            .secretName()
-            .orElseThrow(() ->
-                ApiProblem.conflict(
-                    "%s uses the Pods' identity, and has no keys.".formatted(change.object())));
+  private static void changeSecret(PlannedChange change, String secret, ObjectNode keys) {
     ObjectNode patch = HubJson.object().set("stringData", keys);
     if (keys.has("accessKey")) {
       patch.putObject("data").putNull("sessionToken");
@@ -429,7 +465,15 @@ public record BackupStoreRoutes(ClusterFleet fleet, EngineCatalog engines, Bucke
     return new PlannedChange(cluster, "backup-store.delete", project, name)
         .write(ClusterWrite.delete(store))
         .warn(
-            "The bucket's content and the store's Secret are kept. Its backups can be restored again once a store of this name exists.")
+            "The bucket's content and the store's Secret are kept. Its backups can be restored again once a store of this name exists."
+                + store
+                    .getSpec()
+                    .secretName()
+                    .filter(_ -> store.getSpec().encrypts())
+                    .map(
+                        " That store needs the same encryption key, which stays in Secret %s."
+                            ::formatted)
+                    .orElse(""))
         .describe(
             "Delete the backup store %s.".formatted(name),
             ShellCommand.kubectl("delete", "backupstore", name).in(project));

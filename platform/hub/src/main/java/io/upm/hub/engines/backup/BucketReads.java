@@ -81,8 +81,7 @@ public final class BucketReads {
     } catch (ViewException e) {
       return Optional.of(
           new BucketAccess.Obstacle(
-              String.valueOf(e.getMessage()).replace(StoreBucket.USE_THE_TOOL, "").strip(),
-              Optional.empty()));
+              e.apiMessage().replace(StoreBucket.USE_THE_TOOL, "").strip(), Optional.empty()));
     } finally {
       tests.release();
     }

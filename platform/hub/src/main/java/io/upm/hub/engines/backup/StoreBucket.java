@@ -46,7 +46,7 @@ public record StoreBucket(BucketReads reads, UserCluster cluster, String project
       return reads.read(cluster.name() + "/" + project, spec, keys, selector);
     } catch (ViewException e) {
       throw ApiProblem.conflict(
-          "The hub can't read the bucket of %s: %s".formatted(store, e.getMessage()));
+          "The hub can't read the bucket of %s: %s".formatted(store, e.apiMessage()));
     }
   }
 }

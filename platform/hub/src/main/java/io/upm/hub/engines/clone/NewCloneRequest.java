@@ -99,15 +99,11 @@ final class NewCloneRequest {
     String other = spec.namespace();
     Optional<? extends HasMetadata> source =
         other == null ? Optional.of(sourceInProject()) : sourceIn(other);
+    var _ = KubernetesErrors.forField("name", () -> planner.requireUsableName(name));
     boolean ofMaskedClone = other != null || source.orElseThrow() instanceof Clone;
     PlannedChange change =
         CloneExposure.ofCreation(spec, ofMaskedClone)
-            .begin(
-                cluster,
-                "clone.create",
-                project,
-                name,
-                KubernetesErrors.forField("name", () -> planner.create(name, spec)));
+            .begin(cluster, "clone.create", project, name, planner.create(name, spec));
     source.ifPresentOrElse(
         change::concerning,
         () ->

@@ -18,12 +18,13 @@ import io.upm.operations.operation.TopologyProgress;
 import io.upm.operations.planner.ForcedPromotionPlanner;
 import io.upm.operations.planner.OperationPlan;
 import io.upm.operations.planner.TopologyPlanner;
-import io.upm.operations.status.ServiceRows;
 import io.upm.operations.status.StatusAssembly;
 import io.upm.spi.action.ActionDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -46,11 +47,7 @@ final class TopologyOperations {
     this.set = set;
     this.topology = topology;
     this.kind = kind;
-    this.progress =
-        new TopologyProgress(
-            topology,
-            endpoints(snapshot, "readwriteService"),
-            endpoints(snapshot, "readonlyService"));
+    this.progress = TopologyProgress.of(topology, snapshot);
     this.nodes = List.copyOf(Fields.entries(Fields.at(topology, "status", "topology")).keySet());
     this.replicas = nodes.stream().filter(node -> !node.equals(primary(topology))).toList();
     String[] api = topology.getApiVersion().split("/", 2);
@@ -142,6 +139,7 @@ final class TopologyOperations {
         fields -> {
           String to = fields.choice("to", replicas).orElseGet(progress::bestSwitchoverTarget);
           return edit("switchover", planner.switchover(to, Optional.of(set.set())))
+              .awaiting(newPrimary(to))
               .describe(
                   "Switch the primary of %s over from %s to %s."
                       .formatted(set.name(), primary(topology), to),
@@ -169,6 +167,7 @@ final class TopologyOperations {
           String to = fields.choice("to", nodes).orElseThrow(() -> fields.missing("to"));
           boolean acceptDataLoss = fields.flag("acceptDataLoss").orElse(false);
           return edit("promote", planner.promote(to, acceptDataLoss))
+              .awaiting(newPrimary(to))
               .describe(
                   "Promote %s to the primary of %s.".formatted(to, set.name()),
                   ShellCommand.upm("promote", name(), "--to", to)
@@ -203,6 +202,7 @@ final class TopologyOperations {
         fields -> {
           String unit = fields.choice("unit", candidates).orElseThrow(() -> fields.missing("unit"));
           return edit(id, planner.setFenced(unit, isolated))
+              .awaiting(isolated ? Map.of("fenced", unit) : Map.of())
               .describe(
                   "%s %s.".formatted(isolated ? "Fence" : "Unfence", unit),
                   ShellCommand.upm(id, unit).in(set.project()));
@@ -265,9 +265,13 @@ final class TopologyOperations {
     return topology.getMetadata().getName();
   }
 
-  private List<String> endpoints(Snapshot snapshot, String statusField) {
-    return ServiceRows.endpoints(
-        snapshot.slices(), Fields.text(Fields.at(topology, "status", statusField)));
+  private Map<String, String> newPrimary(String unit) {
+    return Map.of(
+        "primary",
+        unit,
+        "epoch",
+        String.valueOf(
+            Objects.requireNonNullElse(Fields.number(Fields.at(topology, "status", "epoch")), 0L)));
   }
 
   private static String primary(GenericKubernetesResource topology) {

@@ -35,6 +35,7 @@ import io.upm.operations.StatusView;
 import io.upm.operations.ViewException;
 import io.upm.operations.backup.LogFlush;
 import io.upm.operations.operation.MoveMark;
+import io.upm.operations.operation.RoleRollout;
 import io.upm.operations.operation.SetEdit;
 import io.upm.operations.operation.SetRollout;
 import io.upm.operations.plan.GitOpsTools;
@@ -153,7 +154,18 @@ public record UnitSetRoutes(RequestedSet.Finder sets, SetStatusReader statuses) 
     if (snapshot.set().isEmpty()) {
       throw ApiProblem.notFound("UnitSet", name);
     }
-    return ApiReply.ok(SetRollout.of(snapshot));
+    long epoch =
+        call.query("epoch")
+            .map(text ->
+                RequestFields.of(HubJson.object().put("epoch", text), "")
+                    .integer("epoch", 0, Integer.MAX_VALUE)
+                    .orElse(0))
+            .orElse(Integer.MAX_VALUE);
+    return ApiReply.ok(
+        call.query("primary")
+            .map(unit -> RoleRollout.ofPrimaryChange(snapshot, unit, epoch))
+            .or(() -> call.query("fenced").map(unit -> RoleRollout.ofFence(snapshot, unit)))
+            .orElseGet(() -> SetRollout.of(snapshot)));
   }
 
   private PlannedChange patch(ApiCall call) {

@@ -70,6 +70,7 @@ record ApplyStep(
             auditEntry,
             intent,
             change.takesTime(),
+            change.goal(),
             entries,
             /* sent= */ 0),
         checkResults);

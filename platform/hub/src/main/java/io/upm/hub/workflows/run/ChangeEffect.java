@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 record ChangeEffect(StepRoutes routes, JsonNode result) {
   /** The field of a result with the time at which its rollout was last seen to be deferred. */
   static final String LAST_DEFERRED = "lastDeferred";
+
+  /** The field of a result with {@link io.upm.hub.fleet.PlannedChange#goal}. */
+  static final String GOAL = "goal";
 
   WrittenObject.Progress check(Caller caller) {
     List<WrittenObject> written = WrittenObject.allIn(result);
@@ -93,7 +97,12 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
     Optional<WrittenObject> changed =
         written.stream().filter(object -> object.kind().equals("UnitSet")).findFirst();
     String set = changed.map(WrittenObject::name).orElse(text("object"));
-    JsonNode rollout = routes.read(call("GET", "/rollout", Map.of("name", set)), caller);
+    Map<String, String> goal =
+        result
+            .path(GOAL)
+            .propertyStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().asText()));
+    JsonNode rollout = routes.read(call("GET", "/rollout", Map.of("name", set), goal), caller);
     return changed
         .filter(_ -> result.has(LAST_DEFERRED))
         .map(object -> progressAfterDeferral(rollout, object.generation()))
@@ -135,11 +144,12 @@ record ChangeEffect(StepRoutes routes, JsonNode result) {
         : WrittenObject.State.DONE;
   }
 
-  StepRoutes.Call call(String method, String belowSet, Map<String, String> parameters) {
+  StepRoutes.Call call(
+      String method, String belowSet, Map<String, String> parameters, Map<String, String> query) {
     var all = new HashMap<>(parameters);
     all.putAll(Map.of("cluster", text("cluster"), "project", text("project")));
     return new StepRoutes.Call(
-        method, ClusterRoutes.UNIT_SET + belowSet, all, Map.of(), MissingNode.getInstance());
+        method, ClusterRoutes.UNIT_SET + belowSet, all, query, MissingNode.getInstance());
   }
 
   String text(String field) {

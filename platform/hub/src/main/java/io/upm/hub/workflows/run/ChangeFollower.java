@@ -57,7 +57,8 @@ record ChangeFollower(FleetServices services, StepRoutes routes, Run run, String
                   .call(
                       "DELETE",
                       "/operations/{id}",
-                      Map.of("name", effect().text("object"), "id", name)),
+                      Map.of("name", effect().text("object"), "id", name),
+                      /* query= */ Map.of()),
               caller);
       var intent =
           new AuditTrail.Intent(

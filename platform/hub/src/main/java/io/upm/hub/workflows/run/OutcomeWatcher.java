@@ -51,6 +51,7 @@ public final class OutcomeWatcher implements ChangeOutcomes, AutoCloseable {
             .put("cluster", change.cluster().name())
             .put("project", change.project())
             .put("object", change.object())
+            .<ObjectNode>set(ChangeEffect.GOAL, HubJson.MAPPER.valueToTree(change.goal()))
             .set(
                 WrittenObject.FIELD,
                 HubJson.MAPPER.valueToTree(writes.stream().map(WrittenObject::of).toList()));

@@ -11,6 +11,8 @@ import io.upm.hub.store.StoreKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -20,6 +22,7 @@ import java.util.stream.Collectors;
  * @param marker identifies the run, the step and its round. Each write adds its own number, and
  *     puts that into the annotation {@link Names#ANNOTATION_LAST_RUN}.
  * @param attempt that of the run when the audit entry was written
+ * @param goal see {@link io.upm.hub.fleet.PlannedChange#goal}
  * @param sent how many of the writes are known to have happened
  */
 record WriteJournal(
@@ -29,10 +32,16 @@ record WriteJournal(
     long auditEntry,
     AuditTrail.Intent intent,
     boolean takesTime,
+    Map<String, String> goal,
     List<Entry> entries,
     int sent) {
   private static final int MAX_NAME_LENGTH = 63;
   private static final int HASH_LENGTH = 5;
+
+  WriteJournal {
+    // Stored journals may have none.
+    goal = Objects.requireNonNullElse(goal, Map.of());
+  }
 
   /**
    * @param object the object as it was when it was journaled, or after the write once that has
@@ -139,13 +148,13 @@ record WriteJournal(
       updated.set(sent, new Entry(next().write(), written));
     }
     return new WriteJournal(
-        marker, time, attempt, auditEntry, intent, takesTime, List.copyOf(updated), sent + 1);
+        marker, time, attempt, auditEntry, intent, takesTime, goal, List.copyOf(updated), sent + 1);
   }
 
   /** Returns the journal as a retry continues it. */
   WriteJournal renewed(Instant now, int newAttempt, long newAuditEntry) {
     return new WriteJournal(
-        marker, now, newAttempt, newAuditEntry, intent, takesTime, entries, sent);
+        marker, now, newAttempt, newAuditEntry, intent, takesTime, goal, entries, sent);
   }
 
   /** Returns what later steps can refer to. It has none of the writes' contents. */
@@ -160,6 +169,9 @@ record WriteJournal(
             .put("generation", entries.isEmpty() ? 0 : entries.getLast().object().generation())
             .put("time", time.toString())
             .put("takesTime", takesTime);
+    if (!goal.isEmpty()) {
+      result.set(ChangeEffect.GOAL, HubJson.MAPPER.valueToTree(goal));
+    }
     entries.stream()
         .map(Entry::write)
         .filter(write -> write.verb() == ClusterWrite.Verb.CREATE)

@@ -165,6 +165,7 @@ class RunDecideTest {
               1,
               new AuditTrail.Intent("change", "local", "a", "set", "Change it.", ""),
               true,
+              Map.of(),
               (random.nextBoolean() ? all : List.of(all.get(1), patch, patch))
                   .stream()
                       .map(one ->

@@ -11,6 +11,7 @@ import io.upm.hub.fleet.ClusterWrite;
 import io.upm.hub.workflows.run.WriteJournal.Seen;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Checks what a run does if an object is deleted before its patch. */
@@ -37,7 +38,8 @@ class WriteDecideTest {
             new Seen("uid", 1, "", "1", false));
     var intent = new AuditTrail.Intent("operation.stop", "local", "shop", "orders", "Stop it.", "");
     var journal =
-        new WriteJournal("run", Instant.EPOCH, 1, 1, intent, true, List.of(entry, entry), sent);
+        new WriteJournal(
+            "run", Instant.EPOCH, 1, 1, intent, true, Map.of(), List.of(entry, entry), sent);
     return WriteDecide.decide(journal, Seen.of(HubJson.object()), 1, false, Instant.EPOCH);
   }
 }
