@@ -51,6 +51,19 @@ class CloneApiIT extends WithFreshRecording {
     }
 
     @Test
+    void aNewProjectsReviewNamesTheClonesThatAreSharedWithItsName() {
+      patch("shop/clones/orders-masked", "{'spec':{'allowedNamespaces':['former']}}");
+
+      assertThat(
+              admin
+                  .post("/clusters/local/projects?dryRun=true", Map.of("name", "former"))
+                  .ok()
+                  .path("warnings")
+                  .toString())
+          .contains("may copy these clones: shop/orders-masked");
+    }
+
+    @Test
     void aHibernatedSourceWithoutBackupsIsRefusedWithItsRemedy() {
       patch("shop/unitsets/orders", "{'spec':{'hibernate':true,'backup':null}}");
 
@@ -58,7 +71,7 @@ class CloneApiIT extends WithFreshRecording {
           owner.post(CLONES + "?dryRun=true", Map.of("name", "dev", "from", "orders")).json(),
           "{'remedy':{'operation':'start'}}");
       assertProblem(
-          owner.post(CLONES + "/orders-qa/refresh?dryRun=true", "{}"),
+          owner.post(CLONES + "/orders-masked/refresh?dryRun=true", "{}"),
           Reason.CONFLICT,
           "Start it first");
     }

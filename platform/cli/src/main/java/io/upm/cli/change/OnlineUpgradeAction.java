@@ -299,8 +299,12 @@ record OnlineUpgradeAction(SetChange change, String name, boolean waits) {
   }
 
   private static String progress(Upgrade upgrade) {
-    return upgrade.getStatus() == null
-        ? "the UPM runtime has not observed it yet"
+    if (upgrade.getStatus() == null) {
+      return "the UPM runtime has not observed it yet";
+    }
+    // That phase's message asks for what the finish does by itself.
+    return upgrade.getStatus().phase() == Phase.AWAITING_VERSION
+        ? "setting the version"
         : upgrade.getStatus().message();
   }
 

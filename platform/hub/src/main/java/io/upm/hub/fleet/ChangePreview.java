@@ -266,9 +266,18 @@ public final class ChangePreview {
         verb,
         verb == Verb.CREATE ? List.of() : fields,
         List.of(),
-        verb == Verb.DELETE ? List.of() : change.notes(),
+        notesOf(write),
         List.of(),
         List.of());
+  }
+
+  private List<String> notesOf(ClusterWrite write) {
+    var notes =
+        new ArrayList<>(write.verb() == ClusterWrite.Verb.DELETE ? List.of() : change.notes());
+    if (write.hasGeneratedName()) {
+      notes.add("Its name is generated when it is created, so it may differ from this one.");
+    }
+    return notes;
   }
 
   /**

@@ -156,4 +156,9 @@ public record ClusterWrite(
   public String toString() {
     return "%s %s %s/%s".formatted(verb, kind(), namespace, name);
   }
+
+  /** Whether the object's name would differ each time its change is planned. */
+  public boolean hasGeneratedName() {
+    return verb == Verb.CREATE && (kind().equals("Backup") || !body.path("metadata").has("name"));
+  }
 }

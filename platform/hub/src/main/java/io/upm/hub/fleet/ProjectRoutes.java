@@ -2,6 +2,7 @@ package io.upm.hub.fleet;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.upm.api.Clone;
 import io.upm.api.Names;
 import io.upm.api.Project;
 import io.upm.hub.api.ApiCall;
@@ -99,12 +100,28 @@ public record ProjectRoutes(ClusterFleet fleet) {
           "Namespace %s exists already, and keeps these roles: %s. Revoke those that are not meant for the new project."
               .formatted(name, String.join(", ", roles)));
     }
+    describeSharedClones(cluster, name).ifPresent(change::warn);
     return change
         .describe(
             "Create project %s with its namespace.".formatted(name), ShellCommand.applyManifest())
         .write(ClusterWrite.create(Project.class, manifest))
         .blame("", "name")
         .takingTime();
+  }
+
+  /** A clone allows projects by their names, and so also a later one with such a name. */
+  private static Optional<String> describeSharedClones(UserCluster cluster, String project) {
+    if (!cluster.may(HubPermission.VIEW, "")) {
+      return Optional.empty();
+    }
+    return cluster.list(Clone.class, "").stream()
+        .filter(clone -> clone.getSpec().allowedNamespaces().contains(project))
+        .map(clone -> clone.getMetadata().getNamespace() + "/" + clone.getMetadata().getName())
+        .sorted()
+        .reduce((first, next) -> first + ", " + next)
+        .map(clones ->
+            "Any project with the name %s may copy these clones: %s. To end that, remove the name from their spec.allowedNamespaces, or delete them."
+                .formatted(project, clones));
   }
 
   private PlannedChange change(ApiCall call) {
@@ -207,7 +224,9 @@ public record ProjectRoutes(ClusterFleet fleet) {
           "Project %s is protected, and its namespace would stay so without it. First remove the protection, which needs an approved ticket."
               .formatted(name));
     }
-    return new PlannedChange(cluster, "project.delete", name, name)
+    var change = new PlannedChange(cluster, "project.delete", name, name);
+    describeSharedClones(cluster, name).ifPresent(change::warn);
+    return change
         .describe(
             "Delete the Project object %s.".formatted(name),
             ShellCommand.kubectl("delete", "project", name))

@@ -117,7 +117,9 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         recovery.getMetadata().getCreationTimestamp(),
         status.phase(),
         recovery.isMarkedForDeletion(),
-        status.message(),
+        status.phase() == RecoveryStatus.Phase.INSPECTING && !recovery.awaitsUser()
+            ? "UPM is about to start the next step."
+            : status.message(),
         status.failure(),
         Stream.concat(data.stream().flatMap(one -> one.notes().stream()), leftovers.stream())
             .toList(),
@@ -180,7 +182,9 @@ public record RecoveryRoutes(RequestedSet.Finder sets, BucketReads buckets) {
         .takingTime()
         .blame("spec.", "")
         .describe(
-            planned.steps().getFirst() + target,
+            planned.steps().getFirst()
+                + target
+                + (inspects ? " It loads nothing before your inspection." : ""),
             ShellCommand.upm("recover", set.name())
                 .add(scope.asOptions().toArray(String[]::new))
                 .option("--before", transaction)

@@ -84,8 +84,7 @@ final class PlanDigestText {
     ClusterWrite write = effect.write();
     boolean creates = write.verb() == ClusterWrite.Verb.CREATE;
     String object =
-        "  %s %s"
-            .formatted(write.kind(), WriteJournal.isNamedByRun(write) ? "(new)" : write.name());
+        "  %s %s".formatted(write.kind(), write.hasGeneratedName() ? "(new)" : write.name());
     List<String> varying =
         Stream.concat(
                 varyingFields.stream(),

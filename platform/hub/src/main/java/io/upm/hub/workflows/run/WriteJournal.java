@@ -77,19 +77,13 @@ record WriteJournal(
             run.ticket(), run.step().name(), run.stepProgress().round(), run.identity().id());
   }
 
-  /** Whether the object's name would differ each time its change is planned. */
-  static boolean isNamedByRun(ClusterWrite write) {
-    return write.verb() == ClusterWrite.Verb.CREATE
-        && (write.kind().equals("Backup") || !write.body().path("metadata").has("name"));
-  }
-
   /**
    * Returns the write with a name such as {@code orders-run12-backup-3fa9c} if it needs one.
    *
    * @param position that of the write within its step
    */
   static ClusterWrite named(ClusterWrite write, Run run, String object, int position) {
-    if (!isNamedByRun(write)) {
+    if (!write.hasGeneratedName()) {
       return write;
     }
     String start = "%s-run%d-%s".formatted(object, run.ticket(), run.step().name());

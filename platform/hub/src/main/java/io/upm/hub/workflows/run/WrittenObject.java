@@ -192,7 +192,7 @@ public record WrittenObject(
     }
     return inspection.has("refusal")
         ? report(State.FAILED, "has refused the target", inspection.path("refusal").asText())
-        : Progress.DONE;
+        : report(State.DONE, "now waits for your inspection, and has loaded no data", "");
   }
 
   /**

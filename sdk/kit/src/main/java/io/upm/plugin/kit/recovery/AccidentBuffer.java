@@ -27,12 +27,12 @@ public final class AccidentBuffer {
   private static final int FIRST_ROW_CHANGES = 5;
   private static final int MAX_ROW_CHANGES = 20;
 
-  /** Recoveries, imports and loads of dumps drop objects with these names. */
+  /** Recoveries, imports, upgrades and loads of dumps drop objects with these names. */
   private static final Pattern STAGING =
       Pattern.compile(
           "("
               + RecoveryEngine.STAGING_PREFIX
-              + "|upm_import_|upm_load_).*|upm_restore_in_progress");
+              + "|upm_import_|upm_load_|upm_upgrade_).*|upm_restore_in_progress");
 
   /** The keys have no counts. */
   private final Map<Accident, Accident> accidents = new LinkedHashMap<>();
