@@ -53,14 +53,16 @@ class CloneApiIT extends WithFreshRecording {
     @Test
     void aNewProjectsReviewNamesTheClonesThatAreSharedWithItsName() {
       patch("shop/clones/orders-masked", "{'spec':{'allowedNamespaces':['former']}}");
+      patch("shop/unitsets/reports", "{'metadata':{'labels':{'upm.io/clone':'a'}}}");
 
-      assertThat(
-              admin
-                  .post("/clusters/local/projects?dryRun=true", Map.of("name", "former"))
-                  .ok()
-                  .path("warnings")
-                  .toString())
-          .contains("may copy these clones: shop/orders-masked");
+      eventually(() ->
+          assertThat(
+                  admin
+                      .post("/clusters/local/projects?dryRun=true", Map.of("name", "former"))
+                      .ok()
+                      .path("warnings")
+                      .toString())
+              .contains("may copy these clones: shop/orders-masked"));
     }
 
     @Test

@@ -40,11 +40,15 @@ record UpgradeAction(SetChange change, String name, String version, Optional<Str
     change.print(planner.describeWayBack(check));
     OperationPlan plan = planner.upgrade(Instant.now());
     plan.warnings().forEach(warning -> change.print("Warning: " + warning));
-    try {
-      validate(plan);
-    } catch (CliException refusal) {
-      // The check assumes that an engine's preparation step has been done.
-      change.print("Warning: The upgrade can't start yet. In a dry run, " + refusal.getMessage());
+    if (new OnlineUpgradePlanner(change.planner(change.read(name))).needsPreparation(version)) {
+      change.print(
+          "upm upgrade prepares this version by itself: online, or in place with --offline.");
+    } else {
+      try {
+        validate(plan);
+      } catch (CliException refusal) {
+        change.print("Warning: The upgrade can't start yet. In a dry run, " + refusal.getMessage());
+      }
     }
     if (check.needsConsent() && !consents) {
       change.print("Set spec.backup first, or add --yes to upgrade without a backup.");

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The projects. Each is a namespace that has a Project object or UnitSets. */
@@ -111,10 +113,17 @@ public record ProjectRoutes(ClusterFleet fleet) {
 
   /** A clone allows projects by their names, and so also a later one with such a name. */
   private static Optional<String> describeSharedClones(UserCluster cluster, String project) {
-    if (!cluster.may(HubPermission.VIEW, "")) {
-      return Optional.empty();
-    }
-    return cluster.list(Clone.class, "").stream()
+    Set<String> withClones =
+        cluster.cluster().sets().entrySet().stream()
+            .filter(set -> set.getValue().cloned())
+            .map(set -> FleetCluster.namespaceOf(set.getKey()))
+            .collect(Collectors.toSet());
+    return cluster
+        .cluster()
+        .reviews()
+        .projectsWith(cluster.caller(), HubPermission.VIEW, withClones)
+        .stream()
+        .flatMap(other -> cluster.list(Clone.class, other).stream())
         .filter(clone -> clone.getSpec().allowedNamespaces().contains(project))
         .map(clone -> clone.getMetadata().getNamespace() + "/" + clone.getMetadata().getName())
         .sorted()
