@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Clone } from '../src/api';
-import { api, button, checkPage, field, openAs, see, uniqueName } from './browser';
+import { api, button, checkPage, field, openAs, reviewAndApply, see, uniqueName } from './browser';
 
 const TAB = '/databases/local/shop/orders/clones';
 const CLONES = '/clusters/local/projects/shop/clones';
@@ -24,6 +24,7 @@ test('an owner creates a masked clone from a file, extends it and deletes it', a
   await dialog
     .locator('input[type=file]')
     .setInputFiles({ name: 'mask.sql', mimeType: 'text/plain', buffer: Buffer.from(SCRIPT) });
+  await field(dialog, 'Projects that may copy it').fill('sandbox');
   await field(dialog, 'Automatic refresh').selectOption('daily');
   await checkPage(page, 'database-clone-create');
   await button(dialog, 'Review').click();
@@ -34,6 +35,10 @@ test('an owner creates a masked clone from a file, extends it and deletes it', a
   expect((await request).postDataJSON()).toMatchObject({ mask: SCRIPT, timeZone: 'Europe/Berlin' });
   await see(clone(name).getByText('Creating'));
   await see(clone(name).getByRole('button', { name: 'Refresh', disabled: true }));
+
+  await button(clone(name), 'Stop sharing').click();
+  await reviewAndApply(page, 'Stop sharing');
+  await button(clone(name), 'Stop sharing').waitFor({ state: 'detached' });
 
   await button(clone(name), 'Extend').click();
   await field(dialog, 'Delete it in').fill('30d');

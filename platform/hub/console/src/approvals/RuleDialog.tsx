@@ -178,7 +178,7 @@ export function RuleDialog({ rule, taken, onClose }: { rule?: ApprovalRule; take
         {preview.error ? (
           <Alert variant="warning" isInline isPlain component="p" title={preview.error.message} />
         ) : (
-          preview.data && <Matches matches={preview.data.matches} />
+          preview.data && <Matches matches={preview.data.matches} actions={preview.data.actions} />
         )}
       </div>
       <ApplyCommand kind="rules" file={{ name, ...toSpec(values) }} />

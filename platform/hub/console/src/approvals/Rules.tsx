@@ -83,7 +83,10 @@ export function Rules() {
                 ),
               },
               { title: t('rules.matches'), cell: (rule) => <Conditions rule={rule} /> },
-              { title: t('rules.now'), cell: ({ matches }) => <Matches matches={matches} /> },
+              {
+                title: t('rules.now'),
+                cell: ({ matches, actions }) => <Matches matches={matches} actions={actions} />,
+              },
               { title: t('rules.needs'), cell: needs },
               {
                 title: t('common.actions'),

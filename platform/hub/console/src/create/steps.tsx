@@ -329,7 +329,9 @@ export function ReviewStep({
           [
             t('create.steps.backup'),
             backup
-              ? [backup.store, backup.schedule ?? t('create.daily'), backup.keepFor].filter(Boolean).join(' · ')
+              ? [backup.store, `${backup.schedule ?? t('create.daily')} (${backup.timeZone ?? 'UTC'})`, backup.keepFor]
+                  .filter(Boolean)
+                  .join(' · ')
               : t('common.none'),
           ],
           [t('create.database'), request.database],

@@ -5,7 +5,7 @@ import type { Values } from '../forms/schema';
 import { keys, type UnitSetRef } from '../shared/keys';
 import { useApi, useEngine } from '../shared/queries';
 
-export type CloneChange = 'refresh' | 'expiry' | 'delete';
+export type CloneChange = 'refresh' | 'expiry' | 'unshare' | 'delete';
 
 /** The dialogs that several tabs open. */
 export type PageDialog =

@@ -4565,10 +4565,10 @@ components:
       additionalProperties: false
     CloneChange:
       type: object
-      description: A new expiry.
-      required: [expiresIn]
+      description: Either a new expiry, or projects that may no longer copy the clone.
       properties:
         expiresIn: {type: string, description: 'The time from now, such as 3d.'}
+        stopSharingWith: {type: array, items: {type: string}}
       additionalProperties: false
     CloneList:
       type: object

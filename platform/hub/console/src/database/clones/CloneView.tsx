@@ -73,6 +73,7 @@ export function CloneView({ path, clone, denial, isOwnPage, onOpen }: Props) {
         <div className="upm-row">
           {button('refresh', t(phase === 'Failed' ? 'common.retry' : 'clones.refresh'))}
           {button('expiry', t(clone.expires ? 'clones.extend' : 'clones.setExpiry'))}
+          {clone.allowedProjects.length > 0 && button('unshare', t('clones.unshare'))}
           {button('delete', t('common.delete'))}
         </div>
       </div>

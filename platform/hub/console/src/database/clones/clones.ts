@@ -1,4 +1,5 @@
 import type { Clone } from '../../api';
+import type { CloneChange } from '../context';
 
 /** The limit of a Clone's spec.mask. */
 export const MAX_SCRIPT_LENGTH = 60_000;
@@ -13,7 +14,7 @@ export const pollInterval = (clones: Clone[]) =>
   clones.some((clone) => clone.deleting || isCopying(clone)) ? BUSY_POLL_MILLIS : IDLE_POLL_MILLIS;
 
 /** Returns the key of the text that says why a clone can't get this change now. */
-export function obstacleOf(clone: Clone, change: 'refresh' | 'expiry' | 'delete'): string | false {
+export function obstacleOf(clone: Clone, change: CloneChange): string | false {
   if (clone.deleting) return 'phase.Discarding';
   if (change !== 'delete' && clone.phase === 'Expired') return 'clones.hasExpired';
   return change === 'refresh' && isCopying(clone) && 'clones.isCopying';

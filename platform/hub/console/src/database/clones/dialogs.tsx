@@ -121,6 +121,7 @@ interface Props {
 
 export function CloneDialog({ change, onDeleted, ...props }: Props & { change: CloneChange; onDeleted?: () => void }) {
   if (change === 'delete') return <DeleteCloneDialog {...props} onDone={onDeleted} />;
+  if (change === 'unshare') return <UnshareDialog {...props} />;
   return change === 'refresh' ? <RefreshDialog {...props} /> : <ExpiryDialog {...props} />;
 }
 
@@ -165,6 +166,30 @@ function ExpiryDialog({ path, clone, onClose }: Props) {
       onClose={onClose}
     >
       <TextField {...bind('expiresIn')} label={t('clones.expiresIn')} help={t('clones.expiresInHelp')} required />
+    </ChangeDialog>
+  );
+}
+
+function UnshareDialog({ path, clone, onClose }: Props) {
+  const { t } = useTranslation('database');
+  const edit = useEdit(clone);
+  const { values, bind } = useForm({ project: clone.allowedProjects[0] ?? '' });
+  return (
+    <ChangeDialog
+      title={t('clones.unshareOf', { name: clone.name })}
+      submitLabel={t('clones.unshare')}
+      edit={edit}
+      request={(options) =>
+        changeClone({ path: clonePath(path), body: { stopSharingWith: [values.project] }, ...options })
+      }
+      onClose={onClose}
+    >
+      <SelectField
+        {...bind('project')}
+        name="stopSharingWith"
+        label={t('common.project')}
+        options={edit.base.allowedProjects}
+      />
     </ChangeDialog>
   );
 }

@@ -63,6 +63,11 @@ class CloneApiIT extends WithFreshRecording {
                       .path("warnings")
                       .toString())
               .contains("may copy these clones: shop/orders-masked"));
+      String clone = CLONES + "/orders-masked";
+      assertThat(owner.patch(clone, json("{'stopSharingWith':['fromer']}")).invalidField())
+          .isEqualTo("stopSharingWith");
+      owner.patch(clone, json("{'stopSharingWith':['former']}")).ok();
+      assertThat(stored("shop/clones/orders-masked").at("/spec/allowedNamespaces")).isEmpty();
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.upm.operations.planner;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.upm.api.Clone;
 import io.upm.api.CloneSpec;
@@ -245,16 +244,33 @@ public record ClonePlanner(NamespaceReader cluster, Instant now) {
           "--allow-namespace",
           "Clone %s has no script, and only masked data leave their namespace.".formatted(name));
     }
+    return withSharingRisk(new OperationPlan(), namespaces)
+        .write(
+            allowOnly(
+                clone,
+                Stream.concat(clone.getSpec().allowedNamespaces().stream(), namespaces.stream())
+                    .distinct()));
+  }
+
+  /** Plans that these namespaces may no longer copy a clone. */
+  public OperationPlan stopSharing(Clone clone, List<String> namespaces) {
+    return new OperationPlan()
+        .warn("Existing copies keep their data, but can't be refreshed.")
+        .write(
+            allowOnly(
+                clone,
+                clone.getSpec().allowedNamespaces().stream()
+                    .filter(name -> !namespaces.contains(name))));
+  }
+
+  private static ObjectWrite allowOnly(Clone clone, Stream<String> namespaces) {
     ObjectNode patch = patch(clone);
     // The list is replaced, which must not undo a colleague's removal.
     patch
         .withObjectProperty("metadata")
         .put("resourceVersion", clone.getMetadata().getResourceVersion());
-    ArrayNode allowed = patch.putObject("spec").putArray("allowedNamespaces");
-    Stream.concat(clone.getSpec().allowedNamespaces().stream(), namespaces.stream())
-        .distinct()
-        .forEach(allowed::add);
-    return withSharingRisk(new OperationPlan(), namespaces).write(ObjectWrite.merge(clone, patch));
+    namespaces.forEach(patch.putObject("spec").putArray("allowedNamespaces")::add);
+    return ObjectWrite.merge(clone, patch);
   }
 
   private static OperationPlan withSharingRisk(OperationPlan plan, List<String> namespaces) {

@@ -104,8 +104,10 @@ public record ProjectRoutes(ClusterFleet fleet) {
     }
     describeSharedClones(cluster, name).ifPresent(change::warn);
     return change
-        .describe(
-            "Create project %s with its namespace.".formatted(name), ShellCommand.applyManifest())
+        .describe("Create project %s.".formatted(name), ShellCommand.applyManifest())
+        .explain(
+            List.of(
+                "Its namespace is created. If that exists already, the project adopts it with its databases, backups and roles."))
         .write(ClusterWrite.create(Project.class, manifest))
         .blame("", "name")
         .takingTime();
@@ -129,7 +131,7 @@ public record ProjectRoutes(ClusterFleet fleet) {
         .sorted()
         .reduce((first, next) -> first + ", " + next)
         .map(clones ->
-            "Any project with the name %s may copy these clones: %s. To end that, remove the name from their spec.allowedNamespaces, or delete them."
+            "Any project with the name %s may copy these clones: %s. To end that, stop sharing them with that name."
                 .formatted(project, clones));
   }
 

@@ -77,7 +77,8 @@ record ApprovalNeeds(
           ? List.of()
           : List.of(
               "No other user can review this emergency change, so its ticket stays open. "
-                  + remedy(standing.approverRoles().getFirst()));
+                  + remedy(standing.approverRoles().getFirst())
+                  + " Only accounts that are older than the request count.");
     }
     var warnings = new ArrayList<String>();
     for (Requirement requirement : standing.unmet()) {

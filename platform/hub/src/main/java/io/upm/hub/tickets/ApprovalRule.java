@@ -60,6 +60,7 @@ record ApprovalRule(
           "clone.delete",
           "clone.extend",
           "clone.refresh",
+          "clone.unshare",
           "database-user.change",
           "database-user.create",
           "database-user.delete",

@@ -253,8 +253,10 @@ record TicketStanding(
             : decider.account().caller().groups().contains(group) && !joinedLater(decider, group));
   }
 
+  /** A review allows nothing, and unlike an approval it can't be requested again. */
   private boolean joinedLater(DecidingUser decider, @Nullable String group) {
     return group != null
+        && !runsAsEmergency()
         && decider
             .account()
             .joined()

@@ -143,6 +143,19 @@ class TicketStandingTest {
   }
 
   @Test
+  void aLaterMemberOfTheGroupMayReviewAnEmergencyButANewAccountMayNot() {
+    TicketStanding done = standing(emergency().inState(RunState.DONE, "", NOW), LATER, TWO_DBAS);
+
+    assertThat(
+            done.whyNot(
+                TicketStanding.Decision.REVIEW,
+                decider("id-joined", "joined", Instant.EPOCH, LATER)))
+        .isEmpty();
+    assertThat(done.whyNot(TicketStanding.Decision.REVIEW, decider("id-new", "new", LATER, LATER)))
+        .isPresent();
+  }
+
+  @Test
   void anEmergencyStaysOpenUntilEachAttemptIsReviewed() {
     Ticket failed = emergency().inState(RunState.FAILED, "", NOW);
 

@@ -76,6 +76,12 @@ public record CloneItem(
         clone,
         () ->
             ObjectVersion.fieldsOf(
-                of(clone), "maskDigest", "until", "refresh", "expires", "refreshSchedule"));
+                of(clone),
+                "maskDigest",
+                "until",
+                "refresh",
+                "expires",
+                "refreshSchedule",
+                "allowedProjects"));
   }
 }

@@ -14,8 +14,10 @@ import io.upm.hub.fleet.PlannedChange;
 import io.upm.hub.fleet.ShellCommand;
 import io.upm.hub.fleet.UserCluster;
 import io.upm.operations.CloneLookup;
+import io.upm.operations.operation.Patches;
 import io.upm.operations.plan.Risk;
 import io.upm.operations.planner.ClonePlanner;
+import io.upm.operations.planner.OperationPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -28,6 +30,8 @@ import java.util.Optional;
  */
 public record CloneRoutes(RequestedSet.Finder sets) {
   private static final String CLONE = ClusterRoutes.CLONES + "/{id}";
+
+  private static final String UNSHARE = "stopSharingWith";
 
   private record CloneList(List<CloneItem> items) {}
 
@@ -55,7 +59,7 @@ public record CloneRoutes(RequestedSet.Finder sets) {
     routes.post(ClusterRoutes.CLONES, call -> new NewCloneRequest(sets, call).plan());
     routes.get(CLONE, call -> ApiReply.ok(CloneItem.of(find(call).resource())));
     routes.post(CLONE + "/refresh", this::refresh);
-    routes.patch(CLONE, this::changeExpiry);
+    routes.patch(CLONE, call -> call.body().has(UNSHARE) ? stopSharing(call) : changeExpiry(call));
     routes.delete(CLONE, this::delete);
   }
 
@@ -144,6 +148,32 @@ public record CloneRoutes(RequestedSet.Finder sets) {
                 ApiProblem.conflict(
                     "The source %s doesn't exist, so %s can't be refreshed."
                         .formatted(source, clone.name()))));
+  }
+
+  private PlannedChange stopSharing(ApiCall call) {
+    List<String> projects = call.fields(UNSHARE).texts(UNSHARE);
+    RequestedClone clone = find(call);
+    List<String> allowed = clone.resource().getSpec().allowedNamespaces();
+    if (projects.isEmpty() || !allowed.containsAll(projects)) {
+      throw ApiProblem.invalid(
+          UNSHARE,
+          "Choose among the projects that may copy it, which are: %s."
+              .formatted(allowed.isEmpty() ? "none" : String.join(", ", allowed)));
+    }
+    OperationPlan plan = clone.planner().stopSharing(clone.resource(), projects);
+    return new PlannedChange(clone.cluster(), "clone.unshare", clone.project(), clone.name())
+        .following(plan)
+        .editing(CloneItem.edited(clone.resource()))
+        .describe(
+            "Stop sharing the clone %s with %s."
+                .formatted(clone.name(), String.join(", ", projects)),
+            ShellCommand.patch(
+                    "clone",
+                    clone.name(),
+                    Patches.specField(
+                        "allowedNamespaces",
+                        plan.writes().getFirst().body().at("/spec/allowedNamespaces")))
+                .in(clone.project()));
   }
 
   /** An earlier expiry deletes the clone, so it must not be a way round the rules for that. */
