@@ -420,7 +420,9 @@ class SameWritesIT extends OnRecordedHub {
     patch("shop/unitsets/orders", "{'spec':{'deletionProtection':true}}");
     assertUnchanged(() ->
         assertThat(tool.run("delete orders -n shop --yes").failure(1))
-            .endsWith(owner.delete(ApiProbe.ORDERS + "?confirm=orders").problem(Reason.CONFLICT)));
+            .contains(
+                owner.delete(ApiProbe.ORDERS + "?confirm=orders").problem(Reason.CONFLICT)
+                    + " To turn it off, run: "));
   }
 
   @Test
@@ -486,6 +488,10 @@ class SameWritesIT extends OnRecordedHub {
     standbys.addStore();
     standbys.addStandby();
     addSecret("sandbox", "orders-reader-password", "password: previous");
+    ObjectNode reader = stored("shop/databaseusers/orders-reader").deepCopy();
+    reader.remove("status");
+    reader.putObject("metadata").put("name", "orders-reader");
+    server.apply(pathOf("sandbox/databaseusers/orders-reader"), reader.toString());
   }
 
   @Test
@@ -593,7 +599,13 @@ class SameWritesIT extends OnRecordedHub {
                   ("Warning: " + one.asText()).replaceFirst("^Warning: (Deleted|Kept):", " ")));
       change.path("risks").forEach(one -> expected.add("Risk: " + one.path("message").asText()));
     }
-    assertThat(printed.lines().filter(line -> line.matches("(Warning:|Risk:| ) .*")))
+    // Only the tool advises its own options.
+    assertThat(
+            printed
+                .lines()
+                .filter(line -> line.matches("(Warning:|Risk:| ) .*"))
+                .map(line ->
+                    line.replaceFirst(" For a rehearsal .* --continue-backups=false\\.$", "")))
         .containsExactlyInAnyOrderElementsOf(expected);
   }
 
