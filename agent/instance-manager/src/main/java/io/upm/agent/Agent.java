@@ -27,7 +27,6 @@ import io.upm.agent.plugin.PluginStore;
 import io.upm.agent.plugin.ProbationFiles;
 import io.upm.agent.process.LimitedProcessRunner;
 import io.upm.agent.protocol.v1.ContainerReport;
-import io.upm.agent.report.Status;
 import io.upm.agent.report.StatusHolder;
 import io.upm.agent.rpc.RpcServer;
 import io.upm.agent.scrape.ActivityReader;
@@ -44,7 +43,6 @@ import io.upm.agent.state.StateDirectory;
 import io.upm.agent.store.Mover;
 import io.upm.agent.supervise.EngineTargetCache;
 import io.upm.agent.supervise.PluginProbation;
-import io.upm.agent.supervise.PrimaryDrain;
 import io.upm.agent.supervise.Supervisor;
 import io.upm.agent.supervise.SupervisorDependencies;
 import io.upm.agent.tree.AgentSelfUpgrade;
@@ -284,12 +282,7 @@ public final class Agent implements AutoCloseable {
   }
 
   /** Begins the shutdown: stops the engine, then the supervisor. */
-  public void terminate() throws InterruptedException {
-    Thread.sleep(
-        PrimaryDrain.of(
-            board.latest().value().probe().map(Status.Probe::health),
-            documents.current().map(document -> document.peers().size()).orElse(1),
-            settings.stopBudget()));
+  public void terminate() {
     supervisor.terminate();
   }
 
