@@ -8,7 +8,7 @@ import java.sql.SQLException;
  * Inserts a row every 10 ms through each address, and reconnects after an error. For each line of
  * its input, it prints each address's longest time without a write and its errors since the last line.
  * The arguments are a file with the password of the user app, and then NAME=HOST:PORT for each address.
- * With -DconnectionForEachRow=true, it also notices a server that only refuses new connections.
+ * With -DconnectionForEachRow=true, it waits 100 ms, and also notices a server that only refuses new connections.
  */
 void main(String[] arguments) throws Exception {
   String password = Files.readString(Path.of(arguments[0]));
@@ -26,6 +26,9 @@ void main(String[] arguments) throws Exception {
 
 static final class Inserter implements Runnable {
   private static final boolean CONNECTION_FOR_EACH_ROW = Boolean.getBoolean("connectionForEachRow");
+
+  /** More logins than that would saturate the CPUs that the failover needs. */
+  private static final Duration PAUSE = Duration.ofMillis(CONNECTION_FOR_EACH_ROW ? 100 : 10);
 
   private final String name;
   private final String url;
@@ -55,7 +58,7 @@ static final class Inserter implements Runnable {
           longestGap.accumulateAndGet(now - lastWrite, Math::max);
           lastWrite = now;
           writes.release();
-          LockSupport.parkNanos(10_000_000);
+          LockSupport.parkNanos(PAUSE.toNanos());
         } while (!CONNECTION_FOR_EACH_ROW);
       } catch (SQLException _) {
         errors.incrementAndGet();
@@ -66,7 +69,7 @@ static final class Inserter implements Runnable {
 
   String takeReport() throws InterruptedException, SQLException {
     writes.drainPermits();
-    if (!writes.tryAcquire(100, 10, TimeUnit.MINUTES)) {
+    if (!writes.tryAcquire((int) Duration.ofSeconds(1).dividedBy(PAUSE), 10, TimeUnit.MINUTES)) {
       throw new IllegalStateException("No write succeeds through " + name);
     }
     var lost = new HashSet<>(acknowledged);
