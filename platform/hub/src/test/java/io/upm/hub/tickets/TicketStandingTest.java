@@ -85,7 +85,11 @@ class TicketStandingTest {
       assertThat(
               all.stream()
                   .filter(one -> standing(ticket, LATER, TWO_DBAS).whyNot(decision, one).isEmpty()))
-          .containsExactly(BOB, EVE);
+          .extracting(one -> one.user().name())
+          .isEqualTo(
+              decision == TicketStanding.Decision.REVIEW
+                  ? List.of("joined", "bob", "eve")
+                  : List.of("bob", "eve"));
     }
   }
 
@@ -140,19 +144,6 @@ class TicketStandingTest {
     assertThat(retriedLate.verdict().kind()).isEqualTo(Verdict.Kind.AWAIT_APPROVAL);
     assertThat(retriedLate.whyNot(TicketStanding.Decision.APPROVE, BOB)).isPresent();
     assertThat(retriedLate.whyNot(TicketStanding.Decision.APPROVE, EVE)).isEmpty();
-  }
-
-  @Test
-  void aLaterMemberOfTheGroupMayReviewAnEmergencyButANewAccountMayNot() {
-    TicketStanding done = standing(emergency().inState(RunState.DONE, "", NOW), LATER, TWO_DBAS);
-
-    assertThat(
-            done.whyNot(
-                TicketStanding.Decision.REVIEW,
-                decider("id-joined", "joined", Instant.EPOCH, LATER)))
-        .isEmpty();
-    assertThat(done.whyNot(TicketStanding.Decision.REVIEW, decider("id-new", "new", LATER, LATER)))
-        .isPresent();
   }
 
   @Test
