@@ -28,7 +28,7 @@ test('an owner creates a masked clone from a file, extends it and deletes it', a
   await field(dialog, 'Automatic refresh').selectOption('daily');
   await checkPage(page, 'database-clone-create');
   await button(dialog, 'Review').click();
-  await see(dialog.getByText("UPM doesn't check what a script leaves."));
+  await see(dialog.getByText('These namespaces may copy all that the script leaves: sandbox.'));
   await checkPage(page, 'database-clone-review');
   const request = page.waitForRequest((sent) => sent.method() === 'POST');
   await button(dialog, 'Create clone').click();
